@@ -1,5 +1,9 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.common.ticket.TicketContent;
+
+import dev.rekindle.common.ticket.TicketFile;
+
 import dev.rekindle.localize.request.Acceptance;
 import dev.rekindle.localize.request.ExistingData;
 import dev.rekindle.localize.request.Expectations;
@@ -27,37 +31,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Describes what to restore, as a directory of small files with one value each (a mounted Secret):
+ * Describes what to restore. It is read from a directory of {@link TicketFile}s, such as a mounted Secret.
  *
- * <pre>
- *  url               http(s), usually presigned, or file:///absolute/path
- *  header.NAME       a header to send with every request
- *  ca                CA certificates in PEM, trusted instead of the JDK's
- *  header.Rekindle-Public-Cas   Trusted: the JDK's CAs are trusted as well as ca
- *  header.Rekindle-Proxy        http://host:port       proxy-login       user:password for that proxy
- *  size              bytes                        sha256            64 hexadecimal digits
- *  revision          of the store                 cluster-id        hexadecimal
- *  hash-kv           etcd's HashKV at revision    compact-revision  -1: never compacted
- *  existing-data     Refuse (default) or Archive  bump-revision     0: none
- *  cluster-token     fresh for every restore      target-version    of the etcd that will start, such as 3.6
- *  empty-keyspace    Refuse (default) or Allow
- *  trailer           Require (default), or Ignore if the SHA-256 at the snapshot's end is missing, as in a copied db
- *
- *  login-user        the etcd user who gets a new password in the restored data
- *  login-hash        that password as a bcrypt hash, such as $2a$10$… (60 characters)
- *
- *  encoding          of the object at url, in the order applied: gzip, aes256-gcm-hkdf-1mb, or both, comma-separated
- *                    or packed: compressed by another tool, detected from the first bytes
- *  stored-size       bytes of the object          stored-sha256     of the object; size and sha256 are the snapshot's
- *  data-key          64 hexadecimal digits        associated-data   that the object is bound to
- * </pre>
- *
- * Only {@code url} is required, and a {@link Role#JOINER} does not need that either. Unknown files are rejected,
+ * <p>Only {@code url} is required, and a {@link Role#JOINER} does not need that either. Unknown files are rejected,
  * because a misspelled expectation would go unchecked. No message quotes the content of {@code url}, of a header, of
  * {@code proxy-login}, of {@code data-key} or of {@code login-hash}.
- *
- * <p>The two settings that are named like headers are not sent. An older init container, which would reject any other
- * name, sends them to the store, which ignores them. It rejects {@code proxy-login}, so no store receives that.
  *
  * <p>If the store refuses {@code url} in the middle of a download, it and the headers are read again until they change.
  *
@@ -89,11 +67,6 @@ public record Ticket(
     /** The kubelet takes up to 90 seconds to update a mounted Secret. */
     private static final Duration RENEWAL_TIMEOUT = Duration.ofMinutes(3);
 
-    private static final String PROXY = "header.Rekindle-Proxy";
-    private static final String PUBLIC_CAS = "header.Rekindle-Public-Cas";
-    private static final String GZIP = "gzip";
-    private static final String PACKED = "packed";
-    private static final String AES = "aes256-gcm-hkdf-1mb";
     private static final String URL_FORM = "an absolute URL: http, https, or file:///path";
 
     /**
@@ -105,27 +78,17 @@ public record Ticket(
     public static Ticket read(Path directory) throws UsageException {
         TicketFiles files = TicketFiles.read(directory);
         Expectations expectations;
-        try {
-            expectations = new Expectations(
-                    files.number("size"),
-                    files.text("sha256"),
-                    files.number("revision"),
-                    files.number("hash-kv"),
-                    files.number("compact-revision"),
-                    files.hex("cluster-id"));
-        } catch (IllegalArgumentException e) {
-            throw new UsageException("ticket " + directory + ": " + e.getMessage());
-        }
-        OptionalLong bump = files.number("bump-revision");
+try { expectations = expectations(files); } catch (IllegalArgumentException e) { throw new UsageException("ticket " + directory + ": " + e.getMessage()); }
+OptionalLong bump = files.number(TicketFile.BUMP_REVISION);
         if (bump.isPresent() && bump.getAsLong() < 0) {
-            throw files.invalid("bump-revision", "0 or a positive whole number");
+            throw files.invalid(TicketFile.BUMP_REVISION, "0 or a positive whole number");
         }
         Ticket ticket = new Ticket(
                 decoded(files, source(files, new TicketRenewalSource(() -> rereadSource(directory), RENEWAL_TIMEOUT))),
                 expectations,
                 existingData(files),
                 bump.orElse(0) == 0 ? OptionalLong.empty() : bump,
-                files.text("cluster-token"),
+                files.text(TicketFile.CLUSTER_TOKEN),
                 targetVersion(files),
                 trailer(files),
                 emptyKeyspace(files),
@@ -139,16 +102,24 @@ public record Ticket(
      *
      * @throws IllegalArgumentException if a value is invalid
      */
-    public static SnapshotSource sourceOf(Map<String, String> values, TicketRenewalSource renewal) {
-        TicketFiles files = TicketFiles.of(values);
+    public static SnapshotSource sourceOf(TicketContent values, TicketRenewalSource renewal) { TicketFiles files = TicketFiles.of(values.files());
         try {
-            return decoded(files, source(files, renewal)).orElseThrow(() -> files.missing("url"));
+            return decoded(files, source(files, renewal)).orElseThrow(() -> files.missing(TicketFile.URL));
         } catch (UsageException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
     }
 
-    /** Rereads only the URL and headers, because the expected values never change during a download. */
+    /**
+ * Returns what a ticket's values promise about the snapshot.
+ *
+ * @throws IllegalArgumentException if a value is invalid
+ */
+public static Expectations expectationsOf(TicketContent values) { try { return expectations(TicketFiles.of(values.files())); } catch (UsageException e) { throw new IllegalArgumentException(e.getMessage(), e); } }
+
+private static Expectations expectations(TicketFiles files) throws UsageException { return new Expectations(files.number(TicketFile.SIZE), files.text(TicketFile.SHA256), files.number(TicketFile.REVISION), files.number(TicketFile.HASH_KV), files.number(TicketFile.COMPACT_REVISION), files.hex(TicketFile.CLUSTER_ID)); }
+
+/** Rereads only the URL and headers, because the expected values never change during a download. */
     private static Optional<HttpSource> rereadSource(Path directory) {
         try {
             return source(TicketFiles.read(directory), TicketRenewalSource.NONE)
@@ -161,18 +132,18 @@ public record Ticket(
 
     private static Optional<SnapshotSource> source(TicketFiles files, TicketRenewalSource renewal)
             throws UsageException {
-        Optional<String> url = files.text("url");
-        Optional<String> proxy = files.text(PROXY);
+        Optional<String> url = files.text(TicketFile.URL);
+        Optional<String> proxy = files.text(TicketFile.PROXY);
         if (proxy.isEmpty()) {
-            files.rejectWithout(PROXY, "proxy-login");
+            files.rejectWithout(TicketFile.PROXY.fileName(), TicketFile.PROXY_LOGIN);
         }
-        Optional<String> proxyLogin = files.text("proxy-login");
-        Optional<String> publicCas = files.text(PUBLIC_CAS);
-        if (!publicCas.orElse("Trusted").equals("Trusted")) {
-            throw files.invalid(PUBLIC_CAS, "Trusted");
+        Optional<String> proxyLogin = files.text(TicketFile.PROXY_LOGIN);
+        Optional<String> publicCas = files.text(TicketFile.PUBLIC_CAS);
+        if (!publicCas.orElse(TicketFile.TRUSTED).equals(TicketFile.TRUSTED)) {
+            throw files.invalid(TicketFile.PUBLIC_CAS, TicketFile.TRUSTED);
         }
         Map<String, String> headers = files.headers();
-        Optional<String> caPem = files.text("ca");
+        Optional<String> caPem = files.text(TicketFile.CA);
         if (url.isEmpty()) {
             return Optional.empty();
         }
@@ -198,34 +169,34 @@ public record Ticket(
 
     private static Optional<SnapshotSource> decoded(TicketFiles files, Optional<SnapshotSource> stored)
             throws UsageException {
-        Optional<String> layers = files.text("encoding");
+        Optional<String> layers = files.text(TicketFile.ENCODING);
         if (layers.isEmpty()) {
-            files.rejectWithout("encoding", "stored-size", "stored-sha256", "data-key", "associated-data");
+            files.rejectWithout(TicketFile.ENCODING.fileName(), TicketFile.STORED_SIZE, TicketFile.STORED_SHA256, TicketFile.DATA_KEY, TicketFile.ASSOCIATED_DATA);
             return stored;
         }
-        if (layers.get().equals(PACKED)) {
-            files.rejectWithout(AES + " in encoding", "data-key", "associated-data", "stored-size");
-            Optional<String> digest = files.text("stored-sha256").map(digits -> digits.toLowerCase(Locale.ROOT));
+        if (layers.get().equals(TicketFile.PACKED)) {
+            files.rejectWithout(TicketFile.AES + " in encoding", TicketFile.DATA_KEY, TicketFile.ASSOCIATED_DATA, TicketFile.STORED_SIZE);
+            Optional<String> digest = files.text(TicketFile.STORED_SHA256).map(digits -> digits.toLowerCase(Locale.ROOT));
             return stored.map(source -> new UnpackedSource(source, digest));
         }
-        boolean compressed = layers.get().equals(GZIP) || layers.get().equals(GZIP + ", " + AES);
-        boolean encrypted = layers.get().equals(AES) || layers.get().equals(GZIP + ", " + AES);
+        boolean compressed = layers.get().equals(TicketFile.GZIP) || layers.get().equals(TicketFile.GZIP_THEN_AES);
+        boolean encrypted = layers.get().equals(TicketFile.AES) || layers.get().equals(TicketFile.GZIP_THEN_AES);
         if (!compressed && !encrypted) {
-            throw files.invalid("encoding", GZIP + ", or " + AES + ", or \"" + GZIP + ", " + AES + "\"");
+            throw files.invalid(TicketFile.ENCODING, TicketFile.GZIP + ", or " + TicketFile.AES + ", or \"" + TicketFile.GZIP_THEN_AES + "\"");
         }
         if (!encrypted) {
-            files.rejectWithout(AES + " in encoding", "data-key", "associated-data");
+            files.rejectWithout(TicketFile.AES + " in encoding", TicketFile.DATA_KEY, TicketFile.ASSOCIATED_DATA);
         }
         try {
             Encoding encoding = new Encoding(
                     compressed ? Encoding.Compression.GZIP : Encoding.Compression.NONE,
                     encrypted
                             ? Optional.of(Encoding.Encryption.of(
-                                    files.required("data-key"), files.required("associated-data")))
+                                    files.required(TicketFile.DATA_KEY), files.required(TicketFile.ASSOCIATED_DATA)))
                             : Optional.empty(),
-                    files.number("stored-size"),
-                    files.text("stored-sha256"),
-                    files.number("size").orElseThrow(() -> files.missing("size")));
+                    files.number(TicketFile.STORED_SIZE),
+                    files.text(TicketFile.STORED_SHA256),
+                    files.number(TicketFile.SIZE).orElseThrow(() -> files.missing(TicketFile.SIZE)));
             return stored.map(source -> new DecodedSource(source, encoding));
         } catch (IllegalArgumentException e) {
             throw new UsageException("ticket: " + e.getMessage());
@@ -237,7 +208,7 @@ public record Ticket(
         try {
             return new URI(url);
         } catch (URISyntaxException _) {
-            throw files.invalid("url", URL_FORM);
+            throw files.invalid(TicketFile.URL, URL_FORM);
         }
     }
 
@@ -245,52 +216,52 @@ public record Ticket(
         try {
             return Path.of(uri);
         } catch (IllegalArgumentException _) {
-            throw files.invalid("url", URL_FORM);
+            throw files.invalid(TicketFile.URL, URL_FORM);
         }
     }
 
     private static ExistingData existingData(TicketFiles files) throws UsageException {
-        return switch (files.text("existing-data").orElse("Refuse")) {
-            case "Refuse" -> ExistingData.REFUSE;
-            case "Archive" -> ExistingData.ARCHIVE;
-            default -> throw files.invalid("existing-data", "Refuse or Archive");
+        return switch (files.text(TicketFile.EXISTING_DATA).orElse(TicketFile.REFUSE)) {
+            case TicketFile.REFUSE -> ExistingData.REFUSE;
+            case TicketFile.ARCHIVE -> ExistingData.ARCHIVE;
+            default -> throw files.invalid(TicketFile.EXISTING_DATA, "Refuse or Archive");
         };
     }
 
     private static TrailerPolicy trailer(TicketFiles files) throws UsageException {
-        return switch (files.text("trailer").orElse("Require")) {
-            case "Require" -> TrailerPolicy.REQUIRED;
-            case "Ignore" -> TrailerPolicy.IGNORED;
-            default -> throw files.invalid("trailer", "Require or Ignore");
+        return switch (files.text(TicketFile.TRAILER).orElse(TicketFile.REQUIRE)) {
+            case TicketFile.REQUIRE -> TrailerPolicy.REQUIRED;
+            case TicketFile.IGNORE -> TrailerPolicy.IGNORED;
+            default -> throw files.invalid(TicketFile.TRAILER, "Require or Ignore");
         };
     }
 
     private static Acceptance.EmptyKeyspace emptyKeyspace(TicketFiles files) throws UsageException {
-        return switch (files.text("empty-keyspace").orElse("Refuse")) {
-            case "Refuse" -> Acceptance.EmptyKeyspace.REFUSED;
-            case "Allow" -> Acceptance.EmptyKeyspace.ALLOWED;
-            default -> throw files.invalid("empty-keyspace", "Refuse or Allow");
+        return switch (files.text(TicketFile.EMPTY_KEYSPACE).orElse(TicketFile.REFUSE)) {
+            case TicketFile.REFUSE -> Acceptance.EmptyKeyspace.REFUSED;
+            case TicketFile.ALLOW -> Acceptance.EmptyKeyspace.ALLOWED;
+            default -> throw files.invalid(TicketFile.EMPTY_KEYSPACE, "Refuse or Allow");
         };
     }
 
     private static Optional<PasswordReset> password(TicketFiles files) throws UsageException {
-        Optional<String> user = files.text("login-user");
+        Optional<String> user = files.text(TicketFile.LOGIN_USER);
         if (user.isEmpty()) {
-            files.rejectWithout("login-user", "login-hash");
+            files.rejectWithout(TicketFile.LOGIN_USER.fileName(), TicketFile.LOGIN_HASH);
             return Optional.empty();
         }
         try {
-            return Optional.of(new PasswordReset(user.get(), files.required("login-hash")));
+            return Optional.of(new PasswordReset(user.get(), files.required(TicketFile.LOGIN_HASH)));
         } catch (IllegalArgumentException e) {
             throw new UsageException("ticket: " + e.getMessage());
         }
     }
 
     private static Optional<EtcdMinor> targetVersion(TicketFiles files) throws UsageException {
-        Optional<String> text = files.text("target-version");
+        Optional<String> text = files.text(TicketFile.TARGET_VERSION);
         Optional<EtcdMinor> version = text.flatMap(EtcdMinor::parse);
         if (text.isPresent() && version.isEmpty()) {
-            throw files.invalid("target-version", "a version such as 3.6");
+            throw files.invalid(TicketFile.TARGET_VERSION, "a version such as 3.6");
         }
         return version;
     }

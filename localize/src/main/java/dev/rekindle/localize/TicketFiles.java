@@ -1,5 +1,7 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.common.ticket.TicketFile;
+
 import dev.rekindle.localize.failure.UsageException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +23,6 @@ final class TicketFiles {
     /** A bundle of CAs may be as large as the Secret. */
     private static final int MAX_CA_BYTES = 1 << 20;
 
-    private static final String HEADER = "header.";
 
     private final Path directory;
     private final Map<String, String> values;
@@ -57,7 +58,7 @@ final class TicketFiles {
 
     /** Reads a file and strips trailing line breaks. */
     private static String value(Path file) throws UsageException {
-        int limit = file.endsWith("ca") ? MAX_CA_BYTES : MAX_BYTES;
+        int limit = file.endsWith(TicketFile.CA.fileName()) ? MAX_CA_BYTES : MAX_BYTES;
         try (InputStream in = Files.newInputStream(file)) {
             byte[] content = in.readNBytes(limit + 1);
             if (content.length > limit) {
@@ -81,29 +82,29 @@ final class TicketFiles {
     }
 
     /** Returns an optional value, and rejects a blank one. */
-    Optional<String> text(String name) throws UsageException {
-        unread.remove(name);
-        String value = values.get(name);
+    Optional<String> text(TicketFile name) throws UsageException {
+        unread.remove(name.fileName());
+        String value = values.get(name.fileName());
         if (value != null && value.isBlank()) {
             throw invalid(name, "a value; remove the file to leave it out");
         }
         return Optional.ofNullable(value);
     }
 
-    String required(String name) throws UsageException {
+    String required(TicketFile name) throws UsageException {
         return text(name).orElseThrow(() -> missing(name));
     }
 
     /** Rejects the named values because they require {@code condition}, which is not met. */
-    void rejectWithout(String condition, String... names) throws UsageException {
-        for (String name : names) {
+    void rejectWithout(String condition, TicketFile... names) throws UsageException {
+        for (TicketFile name : names) {
             if (text(name).isPresent()) {
-                throw new UsageException("ticket " + directory.resolve(name) + ": requires " + condition);
+                throw new UsageException("ticket " + directory.resolve(name.fileName()) + ": requires " + condition);
             }
         }
     }
 
-    OptionalLong number(String name) throws UsageException {
+    OptionalLong number(TicketFile name) throws UsageException {
         Optional<String> text = text(name);
         if (text.isEmpty()) {
             return OptionalLong.empty();
@@ -115,7 +116,7 @@ final class TicketFiles {
         }
     }
 
-    OptionalLong hex(String name) throws UsageException {
+    OptionalLong hex(TicketFile name) throws UsageException {
         Optional<String> text = text(name);
         if (text.isEmpty()) {
             return OptionalLong.empty();
@@ -131,8 +132,8 @@ final class TicketFiles {
     Map<String, String> headers() {
         Map<String, String> headers = new TreeMap<>();
         values.forEach((name, value) -> {
-            if (name.startsWith(HEADER) && unread.remove(name)) {
-                headers.put(name.substring(HEADER.length()), value);
+            if (name.startsWith(TicketFile.HEADER_PREFIX) && unread.remove(name)) {
+                headers.put(name.substring(TicketFile.HEADER_PREFIX.length()), value);
             }
         });
         return headers;
@@ -146,12 +147,12 @@ final class TicketFiles {
         }
     }
 
-    UsageException missing(String name) {
-        return new UsageException("ticket " + directory.resolve(name) + ": is missing");
+    UsageException missing(TicketFile name) {
+        return new UsageException("ticket " + directory.resolve(name.fileName()) + ": is missing");
     }
 
     /** Creates the error for an invalid value, without quoting the value. */
-    UsageException invalid(String name, String expected) {
-        return new UsageException("ticket " + directory.resolve(name) + ": expected " + expected);
+    UsageException invalid(TicketFile name, String expected) {
+        return new UsageException("ticket " + directory.resolve(name.fileName()) + ": expected " + expected);
     }
 }

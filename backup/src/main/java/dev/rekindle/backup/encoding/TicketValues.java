@@ -1,5 +1,8 @@
 package dev.rekindle.backup.encoding;
 
+import dev.rekindle.common.ticket.TicketContent;
+import dev.rekindle.common.ticket.TicketFile;
+
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.StoredEncoding;
 import dev.rekindle.objectstore.ReadTicket;
@@ -7,29 +10,25 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Entries of a {@code restore-localize} ticket, by file name. The operator and the command line both restore from them. */
+/** Entries of a {@code restore-localize} ticket. The operator and the command line both restore from them. */
 public final class TicketValues {
-    private static final String AES = "aes256-gcm-hkdf-1mb";
+    
 
     private TicketValues() {}
 
-    /**
-     * Returns the object's URL and how to connect to it. The result is a secret.
-     *
-     * <p>Older init containers reject unknown files, so two settings are named like headers, which stores ignore.
-     */
-    public static SortedMap<String, String> of(ReadTicket ticket) {
-        SortedMap<String, String> values = new TreeMap<>();
-        values.put("url", ticket.url().toString());
-        ticket.headers().forEach((name, value) -> values.put("header." + name, value));
+    /** Returns the object's URL and how to connect to it. The result is a secret. */
+public static TicketContent of(ReadTicket ticket) {
+        var values = new TicketContent();
+        values.put(TicketFile.URL, ticket.url().toString());
+        ticket.headers().forEach(values::putHeader);
         ticket.proxy().ifPresent(proxy -> {
-            values.put("header.Rekindle-Proxy", proxy.address().toString());
-            proxy.login().ifPresent(login -> values.put("proxy-login", login));
+            values.put(TicketFile.PROXY, proxy.address().toString());
+            proxy.login().ifPresent(login -> values.put(TicketFile.PROXY_LOGIN, login));
         });
         ticket.trust().ifPresent(trust -> {
-            values.put("ca", trust.pem());
+            values.put(TicketFile.CA, trust.pem());
             if (trust.publicCas() == ReadTicket.PublicCas.TRUSTED) {
-                values.put("header.Rekindle-Public-Cas", "Trusted");
+                values.put(TicketFile.PUBLIC_CAS, TicketFile.TRUSTED);
             }
         });
         return values;
@@ -40,26 +39,35 @@ public final class TicketValues {
      *
      * @param key from {@link KeyCheck#dataKey}
      */
-    public static SortedMap<String, String> of(Manifest manifest, Optional<DataKey> key) throws EncodingException {
-        SortedMap<String, String> values = new TreeMap<>();
-        values.put("size", String.valueOf(manifest.plain().size()));
-        values.put("sha256", manifest.plain().sha256());
+    public static TicketContent of(Manifest manifest, Optional<DataKey> key) throws EncodingException {
+        var values = new TicketContent();
+        values.put(TicketFile.SIZE, manifest.plain().size());
+        values.put(TicketFile.SHA256, manifest.plain().sha256());
         if (manifest.encoding().isEmpty()) {
             return values;
         }
         StoredEncoding encoding = manifest.encoding().get();
-        values.put("stored-size", String.valueOf(manifest.object().size()));
-        values.put("stored-sha256", manifest.object().sha256());
+        values.put(TicketFile.STORED_SIZE, manifest.object().size());
+        values.put(TicketFile.STORED_SHA256, manifest.object().sha256());
         if (encoding.encryption().isEmpty()) {
-            values.put("encoding", StoredEncoding.GZIP);
+            values.put(TicketFile.ENCODING, TicketFile.GZIP);
             return values;
         }
         DataKey present = key.orElseThrow(() -> new EncodingException(
                 EncodingException.Reason.KEY_MISSING,
                 manifest.object().key() + " is encrypted and cannot be restored without its key"));
-        values.put("encoding", encoding.compression().isPresent() ? StoredEncoding.GZIP + ", " + AES : AES);
-        values.put("associated-data", encoding.encryption().get().associatedData());
-        values.put("data-key", present.hex());
+        values.put(TicketFile.ENCODING, encoding.compression().isPresent() ? TicketFile.GZIP_THEN_AES : TicketFile.AES);
+        values.put(TicketFile.ASSOCIATED_DATA, encoding.encryption().get().associatedData());
+        values.put(TicketFile.DATA_KEY, present.hex());
         return values;
     }
+
+
+/** Returns what a manifest promises about the snapshot, which a restore checks. */
+public static TicketContent expectations(Manifest manifest) {
+Manifest.Content content = manifest.snapshot();
+var values = new TicketContent().put(TicketFile.SIZE, manifest.plain().size()).put(TicketFile.SHA256, manifest.plain().sha256()).put(TicketFile.REVISION, content.hashedRevision());
+content.hashKv().ifPresent(hash -> values.put(TicketFile.HASH_KV, Long.parseLong(hash.hash(), 16)).put(TicketFile.COMPACT_REVISION, hash.compactRevision()));
+content.memberClusterId().ifPresent(id -> values.put(TicketFile.CLUSTER_ID, id));
+return values; }
 }

@@ -191,7 +191,7 @@ class KeyCheckTest {
     void providesTicketValues() throws IOException {
         Optional<DataKey> key = KeyCheck.dataKey(object.manifest(), List.of(ESCROW));
 
-        assertThat(TicketValues.of(object.manifest(), key))
+        assertThat(TicketValues.of(object.manifest(), key).files())
                 .containsEntry("size", "1000")
                 .containsEntry("stored-size", String.valueOf(object.bytes().length))
                 .containsEntry("encoding", "aes256-gcm-hkdf-1mb")

@@ -1,5 +1,9 @@
 package dev.rekindle.cli.snapshot;
 
+import dev.rekindle.backup.encoding.TicketValues;
+
+import dev.rekindle.localize.Ticket;
+
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.failure.CommandFailedException;
@@ -55,7 +59,7 @@ public final class RestoreSource {
      */
     public static Expectations expectations(Manifest manifest) throws CommandFailedException {
         Manifest.Content content = manifest.snapshot();
-        Optional<Manifest.Hash> hash = content.hashKv();
+        
         if (!content.isHashConsistent()) {
             throw new ErrorReport(
                             ExitCode.SNAPSHOT,
@@ -66,15 +70,5 @@ public final class RestoreSource {
                             "the manifest was modified; restore from another backup and find out who changed it")
                     .asException();
         }
-        return new Expectations(
-                OptionalLong.of(manifest.plain().size()),
-                Optional.of(manifest.plain().sha256()),
-                OptionalLong.of(content.hashedRevision()),
-                hash.isPresent() ? OptionalLong.of(Long.parseLong(hash.get().hash(), 16)) : OptionalLong.empty(),
-                hash.isPresent() ? OptionalLong.of(hash.get().compactRevision()) : OptionalLong.empty(),
-                content.memberClusterId().isPresent()
-                        ? OptionalLong.of(
-                                Long.parseUnsignedLong(content.memberClusterId().get(), 16))
-                        : OptionalLong.empty());
-    }
+return Ticket.expectationsOf(TicketValues.expectations(manifest)); }
 }

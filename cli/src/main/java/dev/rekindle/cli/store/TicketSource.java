@@ -1,5 +1,7 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.common.ticket.TicketContent;
+
 import dev.rekindle.backup.encoding.DataKey;
 import dev.rekindle.backup.encoding.TicketValues;
 import dev.rekindle.cli.terminal.Console;
@@ -42,19 +44,18 @@ public final class TicketSource {
     /** Creates a source for the stored bytes, without decoding. */
     static SnapshotSource stored(ObjectStore store, StoredObject object, StoreUrl url, Console console)
             throws IOException {
-        return source(store, object, url, Map.of(), console);
+        return source(store, object, url, new TicketContent(), console);
     }
 
     /** Takes the way of the init container's ticket, so that both restores connect alike. */
     private static SnapshotSource source(
-            ObjectStore store, StoredObject object, StoreUrl url, Map<String, String> encoding, Console console)
+            ObjectStore store, StoredObject object, StoreUrl url, TicketContent encoding, Console console)
             throws IOException {
         ReadTicket ticket = store.ticket(object.key(), object.version(), TICKET_LIFETIME);
         if (ticket.trust().isPresent()) {
             TlsPreloader.deferPublicCas();
         }
-        var values = new TreeMap<>(encoding);
-        values.putAll(TicketValues.of(ticket));
+        TicketContent values = TicketValues.of(ticket).putAll(encoding);
         String location = store.location();
         return Ticket.sourceOf(values, new TicketRenewalSource(() -> renewed(url, location, object, console), RENEWAL));
     }

@@ -1,5 +1,7 @@
 package dev.rekindle.controller.restore;
 
+import dev.rekindle.common.ticket.TicketFile;
+
 import dev.rekindle.common.names.MetadataKeys;
 
 import dev.rekindle.api.restore.EtcdRestore;
@@ -105,7 +107,7 @@ public final class RestoreModule implements AutoCloseable {
             IssuedTicket ticket = sources.ticket(restore, life);
             return runningEtcd
                     .version(restore, targets.observe(restore))
-                    .map(version -> ticket.with(Map.of("target-version", version.toString())))
+                    .map(version -> ticket.with(Map.of(TicketFile.TARGET_VERSION.fileName(), version.toString())))
                     .orElse(ticket);
         }
     }

@@ -1,5 +1,8 @@
 package dev.rekindle.controller.restore.source;
 
+import dev.rekindle.common.ticket.TicketContent;
+import dev.rekindle.common.ticket.TicketFile;
+
 import dev.rekindle.api.EtcdAuth;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
@@ -38,9 +41,6 @@ import org.jspecify.annotations.Nullable;
  * the store's credentials, only a customer key stays valid after the ticket expires.
  */
 final class TicketIssuer {
-    private static final String LOGIN_USER = "login-user";
-    private static final String LOGIN_HASH = "login-hash";
-
     private final KubernetesClient client;
     private final Secrets secrets;
 
@@ -53,40 +53,39 @@ final class TicketIssuer {
     IssuedTicket issue(EtcdRestore restore, PinnedSnapshot pinned, OpenDestination destination, Duration lifetime)
             throws ProblemException, IOException {
         Optional<Manifest> manifest = new ChosenManifest(destination, pinned.object(), pinned.snapshot()).read();
-        var values = new TreeMap<String, String>();
+        var values = new TicketContent();
         if (manifest.isPresent()) {
             values.putAll(TicketValues.of(manifest.get(), destination.dataKey(manifest.get())));
-            values.putAll(expectations(manifest.get()));
+            values.putAll(TicketValues.expectations(manifest.get()));
         } else {
             values.putAll(valuesWithoutManifest(pinned));
         }
         ReadTicket ticket =
                 remoteTicket(destination, new ObjectKey(pinned.object().key()), pinned.version(), lifetime);
         values.putAll(TicketValues.of(ticket));
-        values.put("existing-data", pinned.existingData() == ExistingData.ARCHIVE ? "Archive" : "Refuse");
-        values.put("bump-revision", String.valueOf(pinned.bump()));
-        values.put("cluster-token", pinned.token());
+        values.put(TicketFile.EXISTING_DATA, pinned.existingData() == ExistingData.ARCHIVE ? TicketFile.ARCHIVE : TicketFile.REFUSE);
+        values.put(TicketFile.BUMP_REVISION, pinned.bump());
+        values.put(TicketFile.CLUSTER_TOKEN, pinned.token());
         values.putAll(passwordReset(restore, pinned));
-        return new IssuedTicket(
-                values,
+        return new IssuedTicket(values.files(),
                 ticket.expires()
                         .map(end -> Duration.between(Instant.now(), end))
                         .orElse(lifetime));
     }
 
     /** Returns the values for a snapshot without a manifest: its size, its digest if given, and its encoding. */
-    private static SortedMap<String, String> valuesWithoutManifest(PinnedSnapshot pinned) {
-        var values = new TreeMap<String, String>();
-        values.put("size", String.valueOf(pinned.snapshot().size()));
+    private static TicketContent valuesWithoutManifest(PinnedSnapshot pinned) {
+        var values = new TicketContent();
+        values.put(TicketFile.SIZE, pinned.snapshot().size());
         boolean packed = pinned.snapshot().size() != pinned.object().size();
         if (packed) {
-            values.put("encoding", "packed");
+            values.put(TicketFile.ENCODING, TicketFile.PACKED);
         }
         if (!pinned.object().sha256().equals(SnapshotReports.UNKNOWN)) {
-            values.put(packed ? "stored-sha256" : "sha256", pinned.object().sha256());
+            values.put(packed ? TicketFile.STORED_SHA256 : TicketFile.SHA256, pinned.object().sha256());
         }
         if (pinned.withoutHash()) {
-            values.put("trailer", "Ignore");
+            values.put(TicketFile.TRAILER, TicketFile.IGNORE);
         }
         return values;
     }
@@ -104,40 +103,28 @@ final class TicketIssuer {
         return ticket;
     }
 
-    private static SortedMap<String, String> expectations(Manifest manifest) {
-        var values = new TreeMap<String, String>();
-        Manifest.Content content = manifest.snapshot();
-        values.put("revision", String.valueOf(content.hashedRevision()));
-        content.hashKv().ifPresent(hash -> {
-            values.put("hash-kv", String.valueOf(Long.parseLong(hash.hash(), 16)));
-            values.put("compact-revision", String.valueOf(hash.compactRevision()));
-        });
-        content.memberClusterId().ifPresent(id -> values.put("cluster-id", id));
-        return values;
-    }
-
     /** Returns the ticket files that reset a user's password in the restored data; empty without a reset. */
-    private Map<String, String> passwordReset(EtcdRestore restore, PinnedSnapshot pinned) throws ProblemException {
+    private TicketContent passwordReset(EtcdRestore restore, PinnedSnapshot pinned) throws ProblemException {
         EtcdAuth auth = restore.getSpec().target().auth();
         if (auth == null
                 || !Boolean.TRUE.equals(auth.reset())
                 || Boolean.FALSE.equals(pinned.snapshot().authEnabled())) {
-            return Map.of();
+            return new TicketContent();
         }
-        Optional<Map<String, String>> earlier = previousLogin(restore, pinned);
+        Optional<TicketContent> earlier = previousLogin(restore, pinned);
         if (earlier.isPresent()) {
             return earlier.get();
         }
         Login login = EtcdLogins.of(secrets.secret(
                 restore.getMetadata().getNamespace(), auth.secret().name()));
-        return Map.of(LOGIN_USER, login.user(), LOGIN_HASH, EtcdPassword.hash(login.password(), pinned.token()));
+        return login(login.user(),  EtcdPassword.hash(login.password(), pinned.token()));
     }
 
     /**
      * Returns the login from the previous ticket, which some members may already have. etcd does not compare users
      * between members, so a changed Secret would leave them with different passwords.
      */
-    private Optional<Map<String, String>> previousLogin(EtcdRestore restore, PinnedSnapshot pinned) {
+    private Optional<TicketContent> previousLogin(EtcdRestore restore, PinnedSnapshot pinned) {
         Secret ticket = client.secrets()
                 .inNamespace(restore.getMetadata().getNamespace())
                 .withName(restore.getMetadata().getName() + "-ticket")
@@ -146,15 +133,16 @@ final class TicketIssuer {
             return Optional.empty();
         }
         SecretValues before = SecretValues.of(ticket);
-        Optional<String> user = text(before, LOGIN_USER);
-        Optional<String> hash = text(before, LOGIN_HASH);
-        return text(before, "cluster-token").equals(Optional.of(pinned.token())) && user.isPresent() && hash.isPresent()
-                ? Optional.of(Map.of(LOGIN_USER, user.get(), LOGIN_HASH, hash.get()))
+        Optional<String> user = text(before, TicketFile.LOGIN_USER);
+        Optional<String> hash = text(before, TicketFile.LOGIN_HASH);
+        return text(before, TicketFile.CLUSTER_TOKEN).equals(Optional.of(pinned.token())) && user.isPresent() && hash.isPresent()
+                ? Optional.of(login(user.get(),  hash.get()))
                 : Optional.empty();
     }
 
-    private static Optional<String> text(SecretValues values, String key) {
-        return values.optional(key).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    private static TicketContent login(String user, String hash) { return new TicketContent().put(TicketFile.LOGIN_USER, user).put(TicketFile.LOGIN_HASH, hash); }
+
+private static Optional<String> text(SecretValues values, TicketFile file) { return values.optional(file.fileName()).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }
 
     /**

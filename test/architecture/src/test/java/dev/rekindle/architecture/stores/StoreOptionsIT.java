@@ -276,7 +276,7 @@ class StoreOptionsIT {
                     .filter(found -> BackupKeys.isSnapshot(found.key()))
                     .findFirst()
                     .orElseThrow();
-            return TicketValues.of(store.ticket(object.key(), object.version(), Duration.ofMinutes(10)));
+            return TicketValues.of(store.ticket(object.key(), object.version(), Duration.ofMinutes(10))).files();
         }
     }
 
