@@ -1,6 +1,9 @@
 package dev.rekindle.localize;
 
-import dev.rekindle.bench.Step;
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.TextField;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+
 
 import dev.rekindle.localize.request.Progress;
 
@@ -23,7 +26,7 @@ final class JsonProgressPrinter implements Progress {
 
     @Override
     public void entered(Step step) {
-        print(event("step").put("step", step.name()));
+        print(event("step").put(TextField.STEP, step.name()));
     }
 
     @Override
@@ -32,15 +35,15 @@ final class JsonProgressPrinter implements Progress {
         boolean last = total.isPresent() && bytes == total.getAsLong();
         if (last || now - lastRead > INTERVAL_NANOS) {
             lastRead = now;
-            JsonObject.Builder line = event("progress").put("bytes", bytes);
-            total.ifPresent(all -> line.put("total", all));
+            OutputLine.Builder line = event("progress").put(NumberField.BYTES, bytes);
+            total.ifPresent(all -> line.put(NumberField.TOTAL, all));
             print(line);
         }
     }
 
     @Override
     public void notice(String message) {
-        print(event("notice").put("message", message));
+        print(event("notice").put(TextField.MESSAGE, message));
     }
 
     long elapsedMillis() {
@@ -53,11 +56,11 @@ final class JsonProgressPrinter implements Progress {
         out.flush();
     }
 
-    private void print(JsonObject.Builder line) {
-        print(JsonWriter.write(line.build()));
+    private void print(OutputLine.Builder line) {
+        print(line.build().toString());
     }
 
-    private JsonObject.Builder event(String name) {
-        return JsonObject.builder().put("event", name).put("elapsedMs", elapsedMillis());
+    private OutputLine.Builder event(String name) {
+        return OutputLine.builder().put(TextField.EVENT, name).put(NumberField.ELAPSED_MS, elapsedMillis());
     }
 }

@@ -1,5 +1,9 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.TextField;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+
 import dev.rekindle.localize.datadir.KeptData;
 import dev.rekindle.localize.restore.RestoreResult;
 import dev.rekindle.localize.restore.RollbackResult;
@@ -31,23 +35,23 @@ record TerminationLine(ExitCode exitCode, String json) {
     private static final int MAX_KEPT_ENTRIES = 16;
 
     static TerminationLine of(RestoreResult result, List<KeptData> kept, LocalizeOptions options, long elapsedMillis) {
-        JsonObject.Builder line = start(options.restore(), options.token());
+        OutputLine.Builder line = start(options.restore(), options.token());
         setAside(line, kept);
         switch (result) {
             case RestoreResult.AlreadyDone done -> {
-                line.put("reason", "AlreadyDone")
-                        .put("message", "this restore was already completed; nothing was changed");
+                line.put(TextField.REASON, "AlreadyDone")
+                        .put(TextField.MESSAGE, "this restore was already completed; nothing was changed");
                 done.restoredHashKv().ifPresent(hash -> restoredHashKv(line, hash));
                 done.archived().ifPresent(path -> archived(line, path));
             }
             case RestoreResult.StartsEmpty empty -> {
-                line.put("reason", "StartsEmpty").put("message", "this member starts empty");
+                line.put(TextField.REASON, "StartsEmpty").put(TextField.MESSAGE, "this member starts empty");
                 empty.archived().ifPresent(path -> archived(line, path));
             }
             case RestoreResult.Restored restored -> restored(line, restored);
         }
-        line.put("exitCode", ExitCode.DONE.status()).put("elapsedMs", elapsedMillis);
-        return new TerminationLine(ExitCode.DONE, JsonWriter.write(line.build()));
+        line.put(NumberField.EXIT_CODE, ExitCode.DONE.status()).put(NumberField.ELAPSED_MS, elapsedMillis);
+        return new TerminationLine(ExitCode.DONE, line.build().toString());
     }
 
     static TerminationLine of(
@@ -56,154 +60,126 @@ record TerminationLine(ExitCode exitCode, String json) {
             List<KeptData> kept,
             LocalizeOptions options,
             long elapsedMillis) {
-        JsonObject.Builder line = start(options.restore(), options.token());
-        oldRevision.ifPresent(revision -> line.put("oldRevision", revision));
+        OutputLine.Builder line = start(options.restore(), options.token());
+        oldRevision.ifPresent(revision -> line.put(NumberField.OLD_REVISION, revision));
         setAside(line, kept);
         switch (result) {
             case RollbackResult.MovedBack(Path aside) ->
-                line.put("reason", "RolledBack")
-                        .put("message", "the old data is back in place; the restored data is kept in " + aside)
-                        .put("aside", aside.toString());
+                line.put(TextField.REASON, "RolledBack")
+                        .put(TextField.MESSAGE, "the old data is back in place; the restored data is kept in " + aside)
+                        .put(TextField.ASIDE, aside.toString());
             case RollbackResult.Unchanged(Optional<Path> aside) -> {
-                line.put("reason", "AlreadyDone")
-                        .put(
-                                "message",
+                line.put(TextField.REASON, "AlreadyDone")
+                        .put(TextField.MESSAGE,
                                 aside.isPresent()
                                         ? "this restore was already rolled back; nothing was changed"
                                         : "this restore did not change this member, so there is nothing to roll back");
-                aside.ifPresent(path -> line.put("aside", path.toString()));
+                aside.ifPresent(path -> line.put(TextField.ASIDE, path.toString()));
             }
         }
-        line.put("exitCode", ExitCode.DONE.status()).put("elapsedMs", elapsedMillis);
-        return new TerminationLine(ExitCode.DONE, JsonWriter.write(line.build()));
+        line.put(NumberField.EXIT_CODE, ExitCode.DONE.status()).put(NumberField.ELAPSED_MS, elapsedMillis);
+        return new TerminationLine(ExitCode.DONE, line.build().toString());
     }
 
     static TerminationLine of(SnapshotTrial trial, LocalizeOptions options, long elapsedMillis) {
-        JsonObject.Builder line = start(options.restore(), options.token())
-                .put("reason", "Completed")
-                .put(
-                        "message",
+        OutputLine.Builder line = start(options.restore(), options.token())
+                .put(TextField.REASON, "Completed")
+                .put(TextField.MESSAGE,
                         trial.whole()
                                 ? "the whole snapshot was read here and is valid; nothing was written"
                                 : "the snapshot can be read here and starts as expected; nothing was written")
-                .put("bytes", trial.bytes());
-        line.put("exitCode", ExitCode.DONE.status()).put("elapsedMs", elapsedMillis);
-        return new TerminationLine(ExitCode.DONE, JsonWriter.write(line.build()));
+                .put(NumberField.BYTES, trial.bytes());
+        line.put(NumberField.EXIT_CODE, ExitCode.DONE.status()).put(NumberField.ELAPSED_MS, elapsedMillis);
+        return new TerminationLine(ExitCode.DONE, line.build().toString());
     }
 
     static TerminationLine of(VolumeTrial trial, LocalizeOptions options, long elapsedMillis) {
-        List<JsonValue> kept = trial.kept().stream()
-                .limit(MAX_KEPT_ENTRIES)
-                .<JsonValue>map(one -> JsonObject.builder()
-                        .put("name", String.valueOf(one.path().getFileName()))
-                        .put("in", String.valueOf(one.path().getName(one.path().getNameCount() - 2)))
-                        .put("bytes", one.bytes())
-                        .build())
-                .toList();
-        JsonObject.Builder line = start(options.restore(), options.token())
-                .put("reason", "Completed")
-                .put("message", Sizes.available(trial.free()) + " are free on this volume; nothing was written")
-                .put("freeBytes", trial.free())
-                .put("reservedBytes", trial.reserve())
-                .put("member", trial.hasMember() ? "Found" : "Missing")
-                .put("kept", new JsonArray(kept));
-        line.put("exitCode", ExitCode.DONE.status()).put("elapsedMs", elapsedMillis);
-        return new TerminationLine(ExitCode.DONE, JsonWriter.write(line.build()));
+        List<OutputLine.Kept> kept = trial.kept().stream().limit(MAX_KEPT_ENTRIES).map(one -> new OutputLine.Kept(String.valueOf(one.path().getFileName()), String.valueOf(one.path().getName(one.path().getNameCount() - 2)), one.bytes())).toList();
+OutputLine.Builder line = start(options.restore(), options.token())
+                .put(TextField.REASON, "Completed")
+                .put(TextField.MESSAGE, Sizes.available(trial.free()) + " are free on this volume; nothing was written")
+                .put(NumberField.FREE_BYTES, trial.free())
+                .put(NumberField.RESERVED_BYTES, trial.reserve())
+                .put(TextField.MEMBER, trial.hasMember() ? "Found" : "Missing")
+                .kept(kept);
+        line.put(NumberField.EXIT_CODE, ExitCode.DONE.status()).put(NumberField.ELAPSED_MS, elapsedMillis);
+        return new TerminationLine(ExitCode.DONE, line.build().toString());
     }
 
     static TerminationLine of(ArchiveCommand.Finding finding, LocalizeOptions options, long elapsedMillis) {
         boolean archived = finding == ArchiveCommand.Finding.ARCHIVED;
         return completed(
                 start(options.restore(), options.token())
-                        .put("message", archived ? "the old data can be moved back" : "this restore has no data here")
-                        .put("finding", archived ? "Archived" : "Unchanged"),
+                        .put(TextField.MESSAGE, archived ? "the old data can be moved back" : "this restore has no data here")
+                        .put(TextField.FINDING, archived ? "Archived" : "Unchanged"),
                 elapsedMillis);
     }
 
     static TerminationLine deleted(LocalizeOptions options, long elapsedMillis) {
         return completed(
-                start(options.restore(), options.token()).put("message", options.archive() + " is deleted"),
+                start(options.restore(), options.token()).put(TextField.MESSAGE, options.archive() + " is deleted"),
                 elapsedMillis);
     }
 
-    private static TerminationLine completed(JsonObject.Builder line, long elapsedMillis) {
-        line.put("reason", "Completed").put("exitCode", ExitCode.DONE.status()).put("elapsedMs", elapsedMillis);
-        return new TerminationLine(ExitCode.DONE, JsonWriter.write(line.build()));
+    private static TerminationLine completed(OutputLine.Builder line, long elapsedMillis) {
+        line.put(TextField.REASON, "Completed").put(NumberField.EXIT_CODE, ExitCode.DONE.status()).put(NumberField.ELAPSED_MS, elapsedMillis);
+        return new TerminationLine(ExitCode.DONE, line.build().toString());
     }
 
-    private static void setAside(JsonObject.Builder line, List<KeptData> kept) {
+    private static void setAside(OutputLine.Builder line, List<KeptData> kept) {
         if (!kept.isEmpty()) {
-            line.put(
-                    "setAside",
-                    new JsonArray(kept.stream()
-                            .<JsonValue>map(one -> JsonObject.builder()
-                                    .put("path", one.path().toString())
-                                    .put("bytes", one.bytes())
-                                    .build())
-                            .toList()));
-        }
-    }
+            line.setAside(kept.stream().map(one -> new OutputLine.SetAside(one.path().toString(), one.bytes())).toList()); } }
 
-    private static void restored(JsonObject.Builder line, RestoreResult.Restored restored) {
+private static void restored(OutputLine.Builder line, RestoreResult.Restored restored) {
         SnapshotReport report = restored.report();
-        line.put("reason", "Restored")
-                .put("message", restored.message())
-                .put("memberId", Long.toHexString(restored.memberId()))
-                .put("clusterId", Long.toHexString(restored.clusterId()))
-                .put("size", report.size())
-                .put("sha256", report.sha256())
-                .put("revision", report.bootRevision());
+        line.put(TextField.REASON, "Restored")
+                .put(TextField.MESSAGE, restored.message())
+                .put(TextField.MEMBER_ID, Long.toHexString(restored.memberId()))
+                .put(TextField.CLUSTER_ID, Long.toHexString(restored.clusterId()))
+                .put(NumberField.SIZE, report.size())
+                .put(TextField.SHA256, report.sha256())
+                .put(NumberField.REVISION, report.bootRevision());
         contents(line, report);
         restored.restoredHashKv().ifPresent(hash -> restoredHashKv(line, hash));
         restored.archived().ifPresent(path -> archived(line, path));
         Map<String, Long> millis = new TreeMap<>();
         restored.timings().forEach((step, duration) -> millis.put(step.name(), duration.toMillis()));
-        JsonObject.Builder timings = JsonObject.builder();
-        millis.forEach(timings::put);
-        line.put("timingsMs", timings.build());
-    }
+        line.timings(millis); }
 
-    /** Adds values to verify the restored members against if there is no manifest. */
-    private static void contents(JsonObject.Builder line, SnapshotReport report) {
-        line.put("totalKeys", report.totalKeys());
-        report.liveKeys().ifPresent(keys -> line.put("liveKeys", keys));
+/** Adds values to verify the restored members against if there is no manifest. */
+    private static void contents(OutputLine.Builder line, SnapshotReport report) {
+        line.put(NumberField.TOTAL_KEYS, report.totalKeys());
+        report.liveKeys().ifPresent(keys -> line.put(NumberField.LIVE_KEYS, keys));
         report.hashKv()
-                .ifPresent(hash -> line.put("hashKv", "%08x".formatted(hash.hash()))
-                        .put("compactRevision", hash.compactRevision()));
+                .ifPresent(hash -> line.put(TextField.HASH_KV, "%08x".formatted(hash.hash()))
+                        .put(NumberField.COMPACT_REVISION, hash.compactRevision()));
     }
 
     /** Adds the HashKV that the restored members must return, with any revision bump applied. */
-    private static void restoredHashKv(JsonObject.Builder line, HashKv hash) {
-        line.put(
-                "restoredHashKv",
-                JsonObject.builder()
-                        .put("hash", "%08x".formatted(hash.hash()))
-                        .put("revision", hash.revision())
-                        .put("compactRevision", hash.compactRevision())
-                        .build());
-    }
+    private static void restoredHashKv(OutputLine.Builder line, HashKv hash) {
+        line.restoredHash(new OutputLine.RestoredHash("%08x".formatted(hash.hash()), hash.revision(), hash.compactRevision())); }
 
-    private static void archived(JsonObject.Builder line, Path path) {
-        line.put("archived", path.toString());
+private static void archived(OutputLine.Builder line, Path path) {
+        line.put(TextField.ARCHIVED, path.toString());
     }
 
     static TerminationLine of(Failure failure, String restore, String token, long elapsedMillis) {
-        JsonObject.Builder line = start(restore, token)
-                .put("reason", failure.reason().toString())
-                .put("message", truncate(failure.message()));
+        OutputLine.Builder line = start(restore, token)
+                .put(TextField.REASON, failure.reason().toString())
+                .put(TextField.MESSAGE, truncate(failure.message()));
         if (!failure.expected().isEmpty() || !failure.found().isEmpty()) {
-            line.put("expected", truncate(failure.expected())).put("found", truncate(failure.found()));
+            line.put(TextField.EXPECTED, truncate(failure.expected())).put(TextField.FOUND, truncate(failure.found()));
         }
-        line.put("exitCode", failure.exitCode().status()).put("elapsedMs", elapsedMillis);
-        return new TerminationLine(failure.exitCode(), JsonWriter.write(line.build()));
+        line.put(NumberField.EXIT_CODE, failure.exitCode().status()).put(NumberField.ELAPSED_MS, elapsedMillis);
+        return new TerminationLine(failure.exitCode(), line.build().toString());
     }
 
-    private static JsonObject.Builder start(String restore, String token) {
-        JsonObject.Builder line = JsonObject.builder().put("event", "end");
+    private static OutputLine.Builder start(String restore, String token) {
+        OutputLine.Builder line = OutputLine.builder().put(TextField.EVENT, "end");
         if (!restore.isEmpty()) {
-            line.put("restore", restore);
+            line.put(TextField.RESTORE, restore);
         }
-        return token.isEmpty() ? line : line.put("token", token);
+        return token.isEmpty() ? line : line.put(TextField.TOKEN, token);
     }
 
     private static String truncate(String text) {

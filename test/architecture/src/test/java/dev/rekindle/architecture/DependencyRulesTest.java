@@ -1,5 +1,8 @@
 package dev.rekindle.architecture;
 
+import javax.net.ssl.TrustManagerFactory;
+import java.security.KeyStore;
+
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -148,8 +151,11 @@ private static final String LOCALIZE = "dev.rekindle.localize..";
             .dependOnClassesThat()
             .resideInAnyPackage("io.fabric8..", "dev.rekindle.testing.kubernetes..");
 
-    @ArchTest
-    static final ArchRule NO_PACKAGE_CYCLES =
+    @ArchTest static final ArchRule ONLY_COMMON_BUILDS_TRUST_STORES = noClasses().that().resideOutsideOfPackages(COMMON, TESTING, "dev.rekindle.kubectl.training").should().dependOnClassesThat().areAssignableTo(TrustManagerFactory.class).andShould().dependOnClassesThat().areAssignableTo(KeyStore.class);
+
+@ArchTest static final ArchRule CONTROLLER_DOES_NOT_VERIFY_BACKUPS_BY_ITSELF = noClasses().that().resideInAPackage("dev.rekindle.controller.discovery..").should().dependOnClassesThat().haveSimpleName("SnapshotScanner");
+
+@ArchTest static final ArchRule NO_PACKAGE_CYCLES =
             slices().matching("dev.rekindle.(**)").should().beFreeOfCycles();
 
     @ArchTest

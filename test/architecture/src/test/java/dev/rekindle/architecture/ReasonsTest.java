@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The reasons in the init container's termination message must exist in the API. The two modules share no code. */
+/** The reasons in the init container's termination message must exist in the API.  */
 class ReasonsTest {
     /** The reasons for success in {@code dev.rekindle.localize.TerminationLine}. */
     private static final List<String> SUCCESS_REASONS = List.of("Restored", "AlreadyDone", "StartsEmpty");

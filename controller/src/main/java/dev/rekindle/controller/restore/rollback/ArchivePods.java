@@ -1,5 +1,9 @@
 package dev.rekindle.controller.restore.rollback;
 
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.TextField;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+
 import dev.rekindle.controller.restore.state.ArchiveReports;
 import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.controller.restore.state.RestoreContext;
@@ -7,7 +11,6 @@ import dev.rekindle.controller.restore.trial.TrialPod;
 import dev.rekindle.controller.restore.trial.TrialState;
 import dev.rekindle.controller.restore.trial.TrialStep;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.ArchiveReport;
 import dev.rekindle.api.restore.EtcdRestore;
@@ -49,7 +52,7 @@ public final class ArchivePods {
     /** The state of one pod. */
     sealed interface Outcome {
         /** The program succeeded with this termination line. */
-        record Done(JsonNode line) implements Outcome {}
+        record Done(OutputLine line) implements Outcome {}
 
         /** The pod has not ended. */
         record Running() implements Outcome {}
@@ -165,7 +168,7 @@ public final class ArchivePods {
         Optional<ContainerStateTerminated> end = PodStartProblem.terminated(pod, InjectedPod.LOCALIZE);
         return switch (TrialState.of(pod, clock.instant(), limits)) {
             case TrialState.Passed() ->
-                new Outcome.Done(InitContainerResult.line(
+                new Outcome.Done(OutputLine.last(
                         end.map(ContainerStateTerminated::getMessage).orElse("")));
             case TrialState.Failed(Reason reason, String cause) ->
                 reason == Reason.TARGET_NOT_EMPTY ? new Outcome.Refused(cause) : new Outcome.Unavailable(cause);

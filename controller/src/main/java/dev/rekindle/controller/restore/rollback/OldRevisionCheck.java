@@ -1,5 +1,9 @@
 package dev.rekindle.controller.restore.rollback;
 
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.TextField;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+
 import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.controller.restore.state.MemberConnector;
 import dev.rekindle.controller.restore.state.RestoreContext;
@@ -57,7 +61,7 @@ final class OldRevisionCheck {
     private static long archivedRevision(RestoreContext context) {
         return context.pods()
                 .filter(pod -> InjectedPod.isRollbackPod(pod, context.token()))
-                .mapToLong(pod -> InjectedPod.lastLine(pod).path("oldRevision").asLong())
+                .mapToLong(pod -> InjectedPod.lastLine(pod).number(NumberField.OLD_REVISION).orElse(0L))
                 .max()
                 .orElse(0);
     }

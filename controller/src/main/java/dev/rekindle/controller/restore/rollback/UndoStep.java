@@ -1,5 +1,9 @@
 package dev.rekindle.controller.restore.rollback;
 
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.TextField;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+
 import dev.rekindle.controller.restore.state.ArchiveReports;
 import dev.rekindle.controller.restore.state.MemberConnector;
 import dev.rekindle.controller.restore.steps.PodRequests;
@@ -9,7 +13,6 @@ import dev.rekindle.controller.restore.state.RunningMembers;
 import dev.rekindle.controller.restore.steps.StopClientsStep;
 import dev.rekindle.controller.restore.state.TargetLock;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.ArchiveReport;
 import dev.rekindle.api.restore.EtcdRestore;
@@ -136,8 +139,8 @@ public final class UndoStep {
     }
 
     private static Outcome requireArchived(Outcome outcome, ArchiveReport archive) {
-        return outcome instanceof Outcome.Done(JsonNode line)
-                        && !line.path("finding").asText().equals("Archived")
+        return outcome instanceof Outcome.Done(OutputLine line)
+                        && !line.text(TextField.FINDING).equals("Archived")
                 ? new Outcome.Refused(archive.path() + " is gone; was the volume replaced?")
                 : outcome;
     }

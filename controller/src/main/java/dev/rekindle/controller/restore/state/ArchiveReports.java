@@ -1,5 +1,9 @@
 package dev.rekindle.controller.restore.state;
 
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.TextField;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+
 import dev.rekindle.api.restore.ArchiveReport;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.controller.restore.state.InjectedPod.InitContainerResult;
@@ -78,15 +82,15 @@ public final class ArchiveReports {
                 .filter(one -> InjectedPod.hasToken(one, context.token()) && InjectedPod.isDone(one))
                 .flatMap(InjectedPod::lastTermination)
                 .map(ContainerStateTerminated::getMessage)
-                .map(InitContainerResult::line)
+                .map(OutputLine::last)
                 .stream()
-                .flatMap(line -> line.path("setAside").valueStream())
-                .filter(one -> isPathOf(one.path("path").asText(), name))
+                .flatMap(line -> line.setAside().stream())
+                .filter(one -> isPathOf(one.path(), name))
                 .limit(MAX_PER_MEMBER)
                 .map(one -> new ArchiveReport(
                         pod,
-                        one.path("path").asText(),
-                        Math.max(0, one.path("bytes").asLong()),
+                        one.path(),
+                        Math.max(0, one.bytes()),
                         KEPT,
                         null))
                 .toList();

@@ -1,7 +1,15 @@
 package dev.rekindle.controller.restore.state;
 
+import java.util.Locale;
+import java.util.stream.Stream;
+
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.TextField;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+
+import dev.rekindle.common.process.ExitCode;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rekindle.api.Reason;
 import io.fabric8.kubernetes.api.model.Container;
@@ -68,9 +76,9 @@ public final class InjectedPod {
                         .or(() -> Optional.ofNullable(status.getLastState()).map(ContainerState::getTerminated)));
     }
 
-    /** Returns the init container's last result, or a missing node. */
-    public static JsonNode lastLine(Pod pod) {
-        return InitContainerResult.line(
+    /** Returns the init container's last result, which may be empty. */
+    public static OutputLine lastLine(Pod pod) {
+        return OutputLine.last(
                 lastTermination(pod).map(ContainerStateTerminated::getMessage).orElse(""));
     }
 
@@ -103,7 +111,7 @@ public final class InjectedPod {
     }
 
     /**
-     * The init container's termination message, one JSON object ({@code dev.rekindle.localize.TerminationLine}). A tenant's
+     * The init container's termination message. A tenant's
      * pod writes it, so it is displayed, but only the exit code decides what happens next.
      *
      * @param reason derived from the exit code if the message has no known reason
@@ -118,54 +126,38 @@ public final class InjectedPod {
             Optional<String> clusterId,
             Optional<String> archive,
             OptionalLong elapsedMillis) {
-        private static final ObjectMapper JSON = new ObjectMapper();
+        
         private static final int MAX_MESSAGE_LENGTH = 1500;
-        private static final int EXIT_SNAPSHOT = 20;
-        private static final int EXIT_TARGET = 30;
-        private static final int EXIT_USAGE = 40;
-
-        /** Parses the termination message, and falls back to the exit code if it is unreadable. */
+        
+/** Parses the termination message, and falls back to the exit code if it is unreadable. */
         public static InitContainerResult of(ContainerStateTerminated end) {
-            JsonNode line = line(Optional.ofNullable(end.getMessage()).orElse(""));
+            OutputLine line = OutputLine.last(Optional.ofNullable(end.getMessage()).orElse(""));
             int exitCode = Optional.ofNullable(end.getExitCode()).orElse(-1);
             return new InitContainerResult(
                     exitCode,
-                    Reason.of(line.path("reason").asText())
+                    Reason.of(line.text(TextField.REASON))
                             .orElse(exitCode == 0 ? Reason.RESTORED : Reason.INTERRUPTED),
-                    line.isMissingNode()
+                    line.isEmpty()
                             ? "it exited with " + exitCode + " ("
                                     + Optional.ofNullable(end.getReason()).orElse("no reason") + ") and left no message"
                             : shortened(line),
-                    text(line, "memberId"),
-                    text(line, "clusterId"),
-                    text(line, "archived"),
-                    line.path("elapsedMs").isIntegralNumber()
-                            ? OptionalLong.of(line.path("elapsedMs").asLong())
-                            : OptionalLong.empty());
+                    text(line, TextField.MEMBER_ID),
+                    text(line, TextField.CLUSTER_ID),
+                    text(line, TextField.ARCHIVED),
+                    line.number(NumberField.ELAPSED_MS).map(OptionalLong::of).orElse(OptionalLong.empty()));
         }
 
         /**
          * Returns whether a retry cannot help: the snapshot is bad, the target is unsuitable, or the request is invalid.
          */
         boolean isPermanentFailure() {
-            return exitCode == EXIT_SNAPSHOT || exitCode == EXIT_TARGET || exitCode == EXIT_USAGE;
-        }
-
-        /** Parses the last line of a termination message. Returns a missing node unless it is a JSON object. */
-        public static JsonNode line(String message) {
-            List<String> lines = Arrays.asList(message.strip().split("\n", -1));
-            try {
-                JsonNode last = JSON.readTree(lines.getLast());
-                return last != null && last.isObject() ? last : JSON.missingNode();
-            } catch (JsonProcessingException e) {
-                return JSON.missingNode();
-            }
+            return Stream.of(ExitCode.SNAPSHOT, ExitCode.TARGET, ExitCode.USAGE).anyMatch(code -> code.status() == exitCode);
         }
 
         /** Puts the compared values between the cause and the next step, unless the message has them. */
-        private static String shortened(JsonNode line) {
-            String message = line.path("message").asText();
-            List<String> names = List.of("expected", "found");
+        private static String shortened(OutputLine line) {
+            String message = line.text(TextField.MESSAGE);
+            List<TextField> names = List.of(TextField.EXPECTED, TextField.FOUND);
             boolean hasValues = names.stream()
                     .flatMap(name -> text(line, name).stream())
                     .allMatch(value -> Pattern.compile("(?<![^ ])" + Pattern.quote(value) + "(?![^ ,;])")
@@ -174,15 +166,14 @@ public final class InjectedPod {
             String values = hasValues
                     ? ""
                     : names.stream()
-                            .flatMap(name -> text(line, name).map(value -> "; " + name + " " + value).stream())
+                            .flatMap(name -> text(line, name).map(value -> "; " + name.name().toLowerCase(Locale.ROOT) + " " + value).stream())
                             .collect(Collectors.joining());
             int cause = message.contains("; ") ? message.indexOf("; ") : message.length();
             String text = message.substring(0, cause) + values + message.substring(cause);
             return text.length() <= MAX_MESSAGE_LENGTH ? text : text.substring(0, MAX_MESSAGE_LENGTH) + "…";
         }
 
-        private static Optional<String> text(JsonNode line, String name) {
-            return Optional.of(line.path(name).asText()).filter(value -> !value.isEmpty());
+        private static Optional<String> text(OutputLine line, TextField name) { return Optional.of(line.text(name)).filter(value -> !value.isEmpty());
         }
     }
 }

@@ -1,5 +1,11 @@
 package dev.rekindle.controller.restore.state;
 
+import dev.rekindle.controller.restore.state.RestoredMemberBuilder;
+
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.TextField;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.RestoredMember;
@@ -51,9 +57,9 @@ public record MemberPodState(
         boolean isLost = archive.isPresent()
                 && pod.filter(one -> InjectedPod.isRollbackPod(one, token))
                         .map(InjectedPod::lastLine)
-                        .filter(line -> (line.path("reason").asText().equals(Reason.ALREADY_DONE.toString())
-                                        && !line.has("aside"))
-                                || line.path("found").asText().equals("no archive of this restore"))
+                        .filter(line -> (line.text(TextField.REASON).equals(Reason.ALREADY_DONE.toString())
+                                        && line.text(TextField.ASIDE).isEmpty())
+                                || line.text(TextField.FOUND).equals("no archive of this restore"))
                         .isPresent();
         if (!isLost) {
             return this;

@@ -1,12 +1,15 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.TextField;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+
 import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.controller.restore.state.MemberPodState;
 import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.restore.state.RestoreStep;
 import dev.rekindle.controller.restore.state.RestoredMemberBuilder;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.api.Progress;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.RestoredMember;
@@ -243,12 +246,12 @@ public final class AwaitInitContainersStep implements RestoreStep {
             Optional<Long> bytes = Optional.empty();
             Optional<Long> total = Optional.empty();
             for (String line : lines) {
-                JsonNode event = InitContainerResult.line(line);
-                switch (event.path("event").asText()) {
-                    case "step" -> step = Optional.of(event.path("step").asText());
+                OutputLine event = OutputLine.last(line);
+                switch (event.text(TextField.EVENT)) {
+                    case "step" -> step = Optional.of(event.text(TextField.STEP));
                     case "progress" -> {
-                        bytes = Optional.of(event.path("bytes").asLong());
-                        total = Optional.of(event.path("total").asLong()).filter(all -> all > 0);
+                        bytes = Optional.of(event.number(NumberField.BYTES).orElse(0L));
+                        total = event.number(NumberField.TOTAL).filter(all -> all > 0);
                     }
                     default -> {}
                 }

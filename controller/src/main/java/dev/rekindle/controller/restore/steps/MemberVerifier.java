@@ -1,8 +1,11 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.TextField;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+
 import dev.rekindle.controller.restore.state.InjectedPod;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
@@ -162,8 +165,8 @@ public record MemberVerifier(ExpectedData expected, Optional<String> clusterId) 
         static Optional<ExpectedData> of(Pod pod) {
             return InjectedPod.lastTermination(pod)
                     .map(ContainerStateTerminated::getMessage)
-                    .map(InitContainerResult::line)
-                    .flatMap(line -> hash(line.path("restoredHashKv"))
+                    .map(OutputLine::last)
+                    .flatMap(line -> line.restoredHash().map(found -> new Hash(Long.parseLong(found.hash(), HEX), found.revision(), found.compactRevision()))
                             .map(hash -> new ExpectedData(hash.revision(), Optional.of(hash), keys(line))));
         }
 
@@ -179,22 +182,8 @@ public record MemberVerifier(ExpectedData expected, Optional<String> clusterId) 
                     OptionalLong.empty());
         }
 
-        private static Optional<Hash> hash(JsonNode json) {
-            String hex = json.path("hash").asText();
-            return hex.matches("[0-9a-f]{8}")
-                            && json.path("revision").isIntegralNumber()
-                            && json.path("compactRevision").isIntegralNumber()
-                    ? Optional.of(new Hash(
-                            Long.parseLong(hex, HEX),
-                            json.path("revision").asLong(),
-                            json.path("compactRevision").asLong()))
-                    : Optional.empty();
-        }
-
-        private static OptionalLong keys(JsonNode line) {
-            return line.path("liveKeys").isIntegralNumber()
-                    ? OptionalLong.of(line.path("liveKeys").asLong())
-                    : OptionalLong.empty();
+        private static OptionalLong keys(OutputLine line) {
+            return line.number(NumberField.LIVE_KEYS).map(OptionalLong::of).orElse(OptionalLong.empty());
         }
     }
 }

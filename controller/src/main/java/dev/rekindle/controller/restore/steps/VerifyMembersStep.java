@@ -1,5 +1,9 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.TextField;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+
 import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.controller.restore.state.MemberConnector;
 import dev.rekindle.controller.restore.state.MemberPodState;
@@ -8,7 +12,6 @@ import dev.rekindle.controller.restore.state.RestoreStep;
 import dev.rekindle.controller.restore.state.RestoredMemberBuilder;
 import dev.rekindle.controller.restore.state.RestoreTimingsBuilder;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.restore.RestorePhase;
@@ -188,16 +191,14 @@ public final class VerifyMembersStep implements RestoreStep {
         static Optional<RestoredHash> of(Pod pod) {
             return InjectedPod.lastTermination(pod)
                     .map(ContainerStateTerminated::getMessage)
-                    .map(InitContainerResult::line)
-                    .filter(line -> line.path("revision").isIntegralNumber())
+                    .map(OutputLine::last)
+                    .filter(line -> line.number(NumberField.REVISION).isPresent())
                     .map(line -> new RestoredHash(
-                            line.path("revision").asLong(),
-                            number(line, "compactRevision"),
-                            line.path("hashKv").isTextual()
-                                    ? line.path("hashKv").asText()
-                                    : null,
-                            number(line, "totalKeys"),
-                            number(line, "liveKeys")));
+                            line.number(NumberField.REVISION).orElse(0L),
+                            line.number(NumberField.COMPACT_REVISION).orElse(null),
+                            line.text(TextField.HASH_KV).isEmpty() ? null : line.text(TextField.HASH_KV),
+                            line.number(NumberField.TOTAL_KEYS).orElse(null),
+                            line.number(NumberField.LIVE_KEYS).orElse(null)));
         }
 
         /** Fills in the report of a snapshot without a manifest. Returns any other report unchanged. */
@@ -219,10 +220,6 @@ public final class VerifyMembersStep implements RestoreStep {
                     known.clusterVersion(),
                     known.authEnabled(),
                     known.alarms());
-        }
-
-        private static @Nullable Long number(JsonNode line, String name) {
-            return line.path(name).isIntegralNumber() ? line.path(name).asLong() : null;
         }
     }
 }

@@ -1,11 +1,14 @@
 package dev.rekindle.controller.restore.trial;
 
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.TextField;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+
 import dev.rekindle.controller.restore.rollback.ArchivePods;
 import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.controller.restore.injection.LocalizeContainer;
 import dev.rekindle.controller.restore.injection.TicketSecret;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.state.InjectedPod.InitContainerResult;
 import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
@@ -294,22 +297,22 @@ public record TrialPod(
 
         /** Returns empty if the message has no volume report. */
         static Optional<TrialVolumeSpace> of(String message) {
-            JsonNode line = InitContainerResult.line(message);
-            if (!line.path("freeBytes").isIntegralNumber()) {
+            OutputLine line = OutputLine.last(message);
+            if (line.number(NumberField.FREE_BYTES).isEmpty()) {
                 return Optional.empty();
             }
             var kept = new ArrayList<ArchiveSize>();
-            for (JsonNode one : line.path("kept")) {
-                String name = one.path("name").asText();
+            for (OutputLine.Kept one : line.kept()) {
+                String name = one.name();
                 if (NAME.matcher(name).matches()) {
                     kept.add(new ArchiveSize(
                             name,
-                            one.path("bytes").asLong(),
-                            one.path("in").asText().startsWith(".rekindle-")));
+                            one.bytes(),
+                            one.in().startsWith(".rekindle-")));
                 }
             }
             return Optional.of(new TrialVolumeSpace(
-                    line.path("freeBytes").asLong(), line.path("reservedBytes").asLong(), kept));
+                    line.number(NumberField.FREE_BYTES).orElse(0L), line.number(NumberField.RESERVED_BYTES).orElse(0L), kept));
         }
 
         long needed(long snapshot) {

@@ -1,5 +1,9 @@
 package dev.rekindle.controller.restore.trial;
 
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.TextField;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+
 import dev.rekindle.controller.restore.state.InjectedPod;
 
 import dev.rekindle.api.Reason;
@@ -70,7 +74,7 @@ public sealed interface TrialState {
         }
         InitContainerResult result = InitContainerResult.of(end);
         boolean hasMessage =
-                !InitContainerResult.line(String.valueOf(end.getMessage())).isMissingNode();
+                !OutputLine.last(String.valueOf(end.getMessage())).isEmpty();
         return new Failed(result.reason(), hasMessage ? result.message() : kubernetes);
     }
 

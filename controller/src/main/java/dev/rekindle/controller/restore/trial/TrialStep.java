@@ -1,5 +1,9 @@
 package dev.rekindle.controller.restore.trial;
 
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.TextField;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+
 import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.controller.restore.state.MemberConnector;
 import dev.rekindle.controller.restore.state.PodDeleter;
@@ -193,7 +197,7 @@ public final class TrialStep implements RestoreStep {
     /** Checks a directory that was stated or read from a script. A path with an expression was not looked at. */
     private static boolean hasWrongDirectory(RestoreContext context, TrialPod trial, String result) {
         return context.target().etcd().startup().hidden().isPresent()
-                && InitContainerResult.line(result).path("member").asText().equals("Missing")
+                && OutputLine.last(result).text(TextField.MEMBER).equals("Missing")
                 && DataMount.of(
                                 trial.member(),
                                 trial.container(),
