@@ -41,7 +41,7 @@
 
   <properties>
     <!-- The version of everything: jars, images, packages, chart and labels. hack/release sets it. -->
-    <revision>0.1.0-SNAPSHOT</revision>
+    <revision>0.3.0-SNAPSHOT</revision>
     <java.release>25</java.release>
     <!-- JUnit tags that Maven leaves out: hack/soak runs soak, and hack/e2e runs cluster and images. -->
     <tests.run></tests.run>

@@ -28,7 +28,7 @@ spec:
       containers:
       - name: console
         # The kustomization sets this and the pull secret from config/policy/values.yaml.
-        image: rekindle/console:0.1.0-SNAPSHOT
+        image: rekindle/console:0.3.0-SNAPSHOT
         imagePullPolicy: IfNotPresent
         # REKINDLE_CONSOLE_CLUSTER_NAME and REKINDLE_CONSOLE_URLS. The ConfigMap is yours, so an upgrade keeps it.
         envFrom:

@@ -39,7 +39,7 @@ spec:
       containers:
       - name: controller
         # config/default sets this, the images below and the pull secret from config/policy/values.yaml.
-        image: rekindle/controller:0.1.0-SNAPSHOT
+        image: rekindle/controller:0.3.0-SNAPSHOT
         imagePullPolicy: IfNotPresent
         env:
         - name: REKINDLE_NAMESPACE
@@ -48,14 +48,14 @@ spec:
               fieldPath: metadata.namespace
         # For volume servers and Jobs.
         - name: REKINDLE_IMAGE
-          value: rekindle/controller:0.1.0-SNAPSHOT
+          value: rekindle/controller:0.3.0-SNAPSHOT
         - name: REKINDLE_PULL_SECRET
           value: ""
         # For trial pods, and for StatefulSet templates if the API server has no mutating policies.
         - name: REKINDLE_LOCALIZE_IMAGE
-          value: rekindle/localize:0.1.0-SNAPSHOT
+          value: rekindle/localize:0.3.0-SNAPSHOT
         - name: REKINDLE_LOCALIZE_ROOT_IMAGE
-          value: rekindle/localize:0.1.0-SNAPSHOT-root
+          value: rekindle/localize:0.3.0-SNAPSHOT-root
         ports:
         - name: http
           containerPort: 8080

@@ -39,7 +39,7 @@ spec:
           type: RuntimeDefault
       containers:
       - name: keep
-        image: rekindle/cli:0.1.0-SNAPSHOT
+        image: rekindle/cli:0.3.0-SNAPSHOT
         imagePullPolicy: IfNotPresent
         args:
         - keep

@@ -17,7 +17,7 @@ spec:
         - matchFields: [{key: metadata.name, operator: In, values: [node-1]}]
   containers:
   - name: restore-localize
-    image: rekindle/localize:0.1.0-SNAPSHOT
+    image: rekindle/localize:0.3.0-SNAPSHOT
     args: [--restore=back, --role=Trial, --ticket-dir=/rekindle/ticket]
     resources:
       requests: {cpu: 10m, memory: 64Mi}

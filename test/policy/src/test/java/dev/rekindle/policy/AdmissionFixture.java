@@ -25,7 +25,7 @@ import java.util.concurrent.Callable;
 
 /** An API server with {@code config/crd} and {@code config/policy}, and a namespace that has opted in. */
 final class AdmissionFixture {
-    static final String IMAGE = "rekindle/localize:0.1.0-SNAPSHOT";
+    static final String IMAGE = "rekindle/localize:0.3.0-SNAPSHOT";
     static final String ROOT_IMAGE = IMAGE + "-root";
     static final String LOCALIZE = "restore-localize";
     static final String LOCK = "rekindle.dev/restore-lock";

@@ -139,16 +139,16 @@ class RestoreInjectionIT {
     /** docs/decisions/0008: the init container runs as root only if etcd may. */
     @ParameterizedTest
     @CsvSource({
-        ",,,, rekindle/localize:0.1.0-SNAPSHOT-root",
-        "1001,,,, rekindle/localize:0.1.0-SNAPSHOT",
-        ",,1001,, rekindle/localize:0.1.0-SNAPSHOT",
-        "0,,,, rekindle/localize:0.1.0-SNAPSHOT",
-        ",true,,, rekindle/localize:0.1.0-SNAPSHOT",
-        ",,,true, rekindle/localize:0.1.0-SNAPSHOT",
-        ",false,,true, rekindle/localize:0.1.0-SNAPSHOT-root",
-        ",true,,false, rekindle/localize:0.1.0-SNAPSHOT",
-        ",false,,, rekindle/localize:0.1.0-SNAPSHOT-root",
-        "1001,false,,, rekindle/localize:0.1.0-SNAPSHOT",
+        ",,,, rekindle/localize:0.3.0-SNAPSHOT-root",
+        "1001,,,, rekindle/localize:0.3.0-SNAPSHOT",
+        ",,1001,, rekindle/localize:0.3.0-SNAPSHOT",
+        "0,,,, rekindle/localize:0.3.0-SNAPSHOT",
+        ",true,,, rekindle/localize:0.3.0-SNAPSHOT",
+        ",,,true, rekindle/localize:0.3.0-SNAPSHOT",
+        ",false,,true, rekindle/localize:0.3.0-SNAPSHOT-root",
+        ",true,,false, rekindle/localize:0.3.0-SNAPSHOT",
+        ",false,,, rekindle/localize:0.3.0-SNAPSHOT-root",
+        "1001,false,,, rekindle/localize:0.3.0-SNAPSHOT",
     })
     void runsAsRootOnlyIfEtcdMay(
             @Nullable Long user,

@@ -61,9 +61,9 @@ class HackChecksIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            hack/release 0.1.0     | rm "$BIN/go"                  | nfpm has no releases to download; install Go
-            hack/release 0.1.0     | rm "$BIN/qemu-aarch64-static" | apt-get install qemu-user-static), or leave arm64 out
-            hack/release 0.1.0     | rm "$BIN/objcopy"             | apt-get install binutils
+            hack/release 0.3.0     | rm "$BIN/go"                  | nfpm has no releases to download; install Go
+            hack/release 0.3.0     | rm "$BIN/qemu-aarch64-static" | apt-get install qemu-user-static), or leave arm64 out
+            hack/release 0.3.0     | rm "$BIN/objcopy"             | apt-get install binutils
             hack/drill             | rm "$BIN/mvn"                 | apt-get install maven
             hack/drill             | stub "$BIN/go" '[ $1 = env ]' | cannot be built with this Go
             hack/drill --store gcs | rm "$BIN/curl"                | apt-get install curl

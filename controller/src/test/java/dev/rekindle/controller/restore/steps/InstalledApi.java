@@ -31,7 +31,7 @@ public record InstalledApi(KubernetesApi api, String namespace) {
     private static final String CONTROLLER = "system:serviceaccount:rekindle-system:rekindle-controller";
     /** The images in {@code config/policy/values.yaml}. */
     public static final Optional<LocalizeImages> IMAGES = Optional.of(
-            new LocalizeImages("rekindle/localize:0.1.0-SNAPSHOT", "rekindle/localize:0.1.0-SNAPSHOT-root"));
+            new LocalizeImages("rekindle/localize:0.3.0-SNAPSHOT", "rekindle/localize:0.3.0-SNAPSHOT-root"));
 
     private static final Path CONFIG = Path.of("..", "config");
     private static final Duration SOON = Duration.ofMinutes(3);

@@ -82,13 +82,13 @@ class TrialPodIT {
         var root = container(trial("ns", "terminationGracePeriodSeconds: 30"));
 
         assertThat(named.getSecurityContext().getRunAsUser()).isEqualTo(1000);
-        assertThat(named.getImage()).isEqualTo("rekindle/localize:0.1.0-SNAPSHOT");
+        assertThat(named.getImage()).isEqualTo("rekindle/localize:0.3.0-SNAPSHOT");
         assertThat(nobody.getSecurityContext().getRunAsUser()).isNull();
         assertThat(nobody.getSecurityContext().getRunAsNonRoot()).isTrue();
-        assertThat(nobody.getImage()).isEqualTo("rekindle/localize:0.1.0-SNAPSHOT");
+        assertThat(nobody.getImage()).isEqualTo("rekindle/localize:0.3.0-SNAPSHOT");
         assertThat(root.getSecurityContext().getRunAsUser()).isNull();
         assertThat(root.getSecurityContext().getRunAsNonRoot()).isNull();
-        assertThat(root.getImage()).isEqualTo("rekindle/localize:0.1.0-SNAPSHOT-root");
+        assertThat(root.getImage()).isEqualTo("rekindle/localize:0.3.0-SNAPSHOT-root");
     }
 
     @Test

@@ -41,7 +41,7 @@ class HealthyEtcdIT {
 
     private static final String AT_BACKUP = "as-it-was-at-the-backup";
     private static final String SINCE = "changed-since-the-backup";
-    private static final String IMAGE = "docker.io/rekindle/localize:0.1.0-SNAPSHOT";
+    private static final String IMAGE = "docker.io/rekindle/localize:0.3.0-SNAPSHOT";
     private static final String WITHOUT_PROGRAM = "gcr.io/etcd-development/etcd:v3.6.16";
 
     private final KubernetesClient client;

@@ -114,7 +114,7 @@ final class RunningController implements AutoCloseable {
 
     /** Starts a controller that has the images of {@code config/policy}, and so runs trial and archive pods. */
     static RunningController startWithImages(KubernetesClient admin, String namespace, Path work) {
-        String image = "rekindle/localize:0.1.0-SNAPSHOT";
+        String image = "rekindle/localize:0.3.0-SNAPSHOT";
         return start(
                 ApiClients.of(account(admin)),
                 namespace,

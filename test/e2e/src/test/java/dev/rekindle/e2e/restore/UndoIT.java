@@ -171,7 +171,7 @@ class UndoIT {
                   restartPolicy: Never
                   containers:
                   - name: list
-                    image: rekindle/localize:0.1.0-SNAPSHOT-root
+                    image: rekindle/localize:0.3.0-SNAPSHOT-root
                     args: [--role=Trial, --data-dir=/volume/%2$s]
                     volumeMounts: [{name: volume, mountPath: /volume}]
                   volumes: [{name: volume, persistentVolumeClaim: {claimName: %1$s, readOnly: true}}]
