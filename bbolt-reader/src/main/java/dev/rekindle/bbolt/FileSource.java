@@ -12,7 +12,7 @@ import java.util.Arrays;
  *
  * <p>Uses positional reads instead of mmap. With a mapping, a shrinking file or failing disk raises SIGBUS, which kills
  * the JVM if it happens inside an intrinsic such as CRC-32C ({@code
- * docs/decisions/0004-positional-reads-not-a-mapping.md}).
+ * docs/decisions/0004-read-bbolt-without-memory-mapping.md}).
  */
 final class FileSource implements PositionalSource {
     private final FileChannel channel;

@@ -43,7 +43,7 @@ class MetricsPageTest {
                 # Metrics
 
                 Generated from `Metric`; do not edit. `GET /metrics` on the controller's port 8080, in the text format of Prometheus. What is measured and why:
-                [0018](../decisions/0018-what-is-measured.md). Alerts: [how-to/alerts.md](../how-to/alerts.md).
+                [0018](../decisions/0018-compute-metrics-from-resources.md). Alerts: [how-to/alerts.md](../how-to/alerts.md).
 
                 *API* metrics are computed from the watched resources at each scrape. They are the same after a restart and on every controller, and disappear
                 with their resource. *Process* metrics belong to one controller. Their counters start at 0 and miss runs that finish while no controller runs.
