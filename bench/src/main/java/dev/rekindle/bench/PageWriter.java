@@ -29,7 +29,7 @@ public final class PageWriter {
         try (var reader = Files.newBufferedReader(reasonsFile)) {
             reasons.load(reader);
         }
-        String page = new PerformancePage(results, reasons).render();
+        String page = new FullReport(results, reasons).render();
         Files.writeString(out, page);
         System.out.print(page);
     }

@@ -10,7 +10,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class PerformancePageTest {
+class FullReportTest {
     private final Properties reasons = new Properties();
 
     @Test
@@ -91,7 +91,7 @@ class PerformancePageTest {
     }
 
     private String render(Part part, Results results) {
-        return new PerformancePage(Map.of(part, results), reasons).render();
+        return new FullReport(Map.of(part, results), reasons).render();
     }
 
     private static Results results(Measurement... runs) {

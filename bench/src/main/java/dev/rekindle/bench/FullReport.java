@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param reasons explains missed goals, by their IDs
  */
-record PerformancePage(Map<Part, Results> results, Properties reasons) {
+record FullReport(Map<Part, Results> results, Properties reasons) {
     private static final double MIN_THREAD_SECONDS = 0.05;
     private static final String METHOD = """
         - Times are of whole processes: the packaged command line, and the init container in a chroot of its image. The other tools are those of etcd 3.6.
@@ -126,7 +126,7 @@ record PerformancePage(Map<Part, Results> results, Properties reasons) {
             """,
                 runs(Part.THREADS)
                         .sorted(Comparator.comparing(run -> run.step().title()))
-                        .map(PerformancePage::threadRow));
+                        .map(FullReport::threadRow));
     }
 
     private static String threadRow(Measurement run) {
@@ -204,7 +204,7 @@ record PerformancePage(Map<Part, Results> results, Properties reasons) {
     }
 
     private static String number(Optional<Double> value) {
-        return value.map(PerformancePage::number).orElse("");
+        return value.map(FullReport::number).orElse("");
     }
 
     private static String whole(Optional<Double> value) {
