@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What every module shares: versions that resolve together, the Java 25 toolchain, and the checks that fail a build. -->
+<!-- Shared by all modules: compatible dependency versions, the Java 25 toolchain, and the checks that fail a build. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -17,7 +17,7 @@
     </license>
   </licenses>
 
-  <!-- Arrows between modules point upwards in this list; test/architecture holds them. -->
+  <!-- A module depends only on modules above it. test/architecture enforces that. -->
   <modules>
     <module>test/support</module>
     <module>bbolt-reader</module>
@@ -46,7 +46,7 @@
     <!-- JUnit tags that Maven leaves out: hack/soak runs soak, and hack/e2e runs cluster and images. -->
     <tests.run></tests.run>
     <tests.leave>soak | cluster | images</tests.leave>
-    <!-- The longest a test and a module's tests may take before they count as hung. -->
+    <!-- The timeouts of one test, and of all tests of a module. -->
     <tests.timeout>10 m</tests.timeout>
     <tests.module.seconds>1800</tests.module.seconds>
     <tests.junit>
@@ -65,7 +65,7 @@
     <!-- A fixed time makes two builds of one commit byte-equal. -->
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- 2.57 and google-cloud-storage 2.76 do not resolve completely; raise a family as a whole or not at all. -->
+    <!-- 2.57 and google-cloud-storage 2.76 do not resolve completely. Upgrade all artifacts of a family together. -->
     <awssdk.version>2.56.0</awssdk.version>
     <gcs.version>2.75.0</gcs.version>
     <tink.version>1.24.0</tink.version>
@@ -75,7 +75,7 @@
     <awaitility.version>4.3.0</awaitility.version>
     <cronutils.version>9.2.1</cronutils.version>
     <errorprone.version>2.50.0</errorprone.version>
-    <!-- The newest of which all modules are to be had; two of its minor versions do not mix. -->
+    <!-- The newest version for which all modules are available. Two minor versions do not mix. -->
     <fabric8.version>7.5.2</fabric8.version>
     <kotlin.version>1.9.25</kotlin.version>
     <okhttp.version>4.12.0</okhttp.version>
@@ -93,13 +93,13 @@
     <record-builder.version>52</record-builder.version>
     <junit.version>6.1.3</junit.version>
     <logback.version>1.6.6</logback.version>
-    <!-- Brings prometheus-metrics-* in the version that fits. -->
+    <!-- Includes the matching version of prometheus-metrics-*. -->
     <micrometer.version>1.17.2</micrometer.version>
     <netty.version>4.2.20.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
-    <!-- The one of Micrometer. -->
+    <!-- The version that Micrometer uses. -->
     <prometheus.version>1.7.0</prometheus.version>
     <protobuf.version>4.36.2</protobuf.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -109,7 +109,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- The first import wins, so the order is part of the meaning. -->
+      <!-- The first import wins, so the order matters. -->
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
@@ -237,20 +237,20 @@
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
         <exclusions>
-          <!-- Annotations, which nothing asks for when it runs; not shipped, and so not to be on the list of what is. -->
+          <!-- These annotations are unused at run time. They are not shipped, so the SBOM must not list them. -->
           <exclusion>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
           </exclusion>
         </exclusions>
       </dependency>
-      <!-- google-cloud-storage names newer ones than Tink and gRPC do. -->
+      <!-- google-cloud-storage needs newer versions than Tink and gRPC do. -->
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
         <version>${gson.version}</version>
       </dependency>
-      <!-- Both Google's client and gRPC bring it, in different versions. -->
+      <!-- Google's client and gRPC depend on different versions of it. -->
       <dependency>
         <groupId>com.google.api.grpc</groupId>
         <artifactId>proto-google-common-protos</artifactId>
@@ -392,7 +392,7 @@
           </exclusion>
         </exclusions>
       </dependency>
-      <!-- docs/decisions/0015: it alone asks whether a silent connection is alive. -->
+      <!-- Only this client detects a dead connection: docs/decisions/0015. -->
       <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>kubernetes-httpclient-okhttp</artifactId>
@@ -413,7 +413,7 @@
           </exclusion>
         </exclusions>
       </dependency>
-      <!-- docs/decisions/0017: makes certificates; of the client above, and of its version. -->
+      <!-- Creates certificates (docs/decisions/0017). Its version must match the client above. -->
       <dependency>
         <groupId>com.squareup.okhttp3</groupId>
         <artifactId>okhttp-tls</artifactId>
@@ -440,7 +440,7 @@
           </exclusion>
         </exclusions>
       </dependency>
-      <!-- With another HTTP client beside it, never Vert.x. -->
+      <!-- Used with another HTTP client, never with Vert.x. -->
       <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>kubernetes-client</artifactId>
@@ -484,12 +484,12 @@
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
         <exclusions>
-          <!-- Annotations, which nothing asks for when it runs. -->
+          <!-- These annotations are unused at run time. -->
           <exclusion>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
           </exclusion>
-          <!-- A second protobuf, for a format that is not asked for; the text is written by what stands below. -->
+          <!-- A second protobuf, for an unused format. The dependency below writes the text format. -->
           <exclusion>
             <groupId>io.prometheus</groupId>
             <artifactId>prometheus-metrics-exposition-formats</artifactId>
@@ -608,7 +608,7 @@
           <artifactId>maven-deploy-plugin</artifactId>
           <version>3.1.4</version>
         </plugin>
-        <!-- What is in an image, for hack/images. No number and no date of its own: the same build, the same bytes. -->
+        <!-- Writes the SBOM for hack/images. It has no serial number or date, so builds are reproducible. -->
         <plugin>
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
@@ -640,7 +640,7 @@
             <excludedGroups>${tests.leave}</excludedGroups>
             <trimStackTrace>true</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <!-- A test that hangs says where, and ends the run: JUnit prints all threads, and Surefire ends a process that does not heed it. -->
+            <!-- A hung test ends the run: JUnit prints all threads, and Surefire kills a process that ignores the timeout. -->
             <forkedProcessTimeoutInSeconds>${tests.module.seconds}</forkedProcessTimeoutInSeconds>
             <properties>
               <configurationParameters>${tests.junit}</configurationParameters>
@@ -687,7 +687,7 @@
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
-            <!-- Not path: a module of tests alone has no target/classes, which Maven puts on the class path all the same. -->
+            <!-- The path lint is off: Maven puts target/classes on the class path even if a module has only tests. -->
             <arg>-Xlint:all,-processing,-classfile,-path</arg>
             <arg>-Werror</arg>
             <!-- If Maven runs on an older JDK, each module's compiler is a process of its own, too short-lived for C2 to pay. -->

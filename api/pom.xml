@@ -12,16 +12,16 @@
 
   <artifactId>rekindle-api</artifactId>
   <name>Rekindle: api</name>
-  <description>The custom resources as Java types; their definitions are generated into config/crd.</description>
+  <description>The custom resources as Java types. The CRDs in config/crd are generated from them.</description>
 
   <properties>
-    <!-- Most of these tests wait for servers and run each line once: the second compiler would take two fifths of the processors. -->
+    <!-- Most of these tests wait for servers and run each line once: the C2 compiler would use 40% of the CPU. -->
     <tests.java>-XX:TieredStopAtLevel=1</tests.java>
   </properties>
 
   <dependencyManagement>
     <dependencies>
-      <!-- The generator's own version: not every registry has those of the later BOM. -->
+      <!-- This is the generator's own version, because some repositories lack that of the newer BOM. -->
       <dependency>
         <groupId>com.fasterxml.jackson.module</groupId>
         <artifactId>jackson-module-jsonSchema</artifactId>
@@ -31,7 +31,7 @@
   </dependencyManagement>
 
   <dependencies>
-    <!-- CustomResource and the annotations of a kind; nothing that talks to a server. -->
+    <!-- Provides CustomResource and its annotations, without a client. -->
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client-api</artifactId>

@@ -12,7 +12,7 @@
 
   <artifactId>rekindle-backup</artifactId>
   <name>Rekindle: backup</name>
-  <description>Member choice, snapshot stream, proof, store, manifest.</description>
+  <description>Selects a member, streams and verifies its snapshot, and stores it with a manifest.</description>
 
   <dependencies>
     <dependency>

@@ -12,12 +12,12 @@
 
   <artifactId>rekindle-controller</artifactId>
   <name>Rekindle: controller</name>
-  <description>The operator: takes backups, leads restores, and says in statuses what it did.</description>
+  <description>The operator: takes backups, coordinates restores, and reports their status.</description>
 
   <properties>
-    <!-- Its tests wait for API servers, retries and stores that do not answer: two at a time leave two cores half idle. -->
+    <!-- These tests wait for API servers, retries and timeouts, so two JVMs would leave two cores half idle. -->
     <tests.forks>4</tests.forks>
-    <!-- Most of these tests wait for servers and run each line once: the second compiler would take two fifths of the processors. -->
+    <!-- Most of these tests wait for servers and run each line once: the C2 compiler would use 40% of the CPU. -->
     <tests.java>-XX:TieredStopAtLevel=1</tests.java>
   </properties>
 
@@ -78,7 +78,7 @@
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-exposition-textformats</artifactId>
     </dependency>
-    <!-- The stores' clients bring it; here it is a cache. -->
+    <!-- The stores' clients depend on it too. The controller uses it as a cache. -->
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
@@ -95,7 +95,7 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
-    <!-- What the pods of a restore run; never a part of the controller. -->
+    <!-- The pods of a restore run this. The controller never includes it. -->
     <dependency>
       <groupId>dev.rekindle</groupId>
       <artifactId>rekindle-localize</artifactId>

@@ -12,7 +12,7 @@
 
   <artifactId>rekindle-localize</artifactId>
   <name>Rekindle: localize</name>
-  <description>The restore engine: a ticket in, a member directory out. JDK, common and bbolt-reader only.</description>
+  <description>The restore engine: builds a member's directory from a ticket. Depends only on the JDK, common and bbolt-reader.</description>
 
   <dependencies>
     <dependency>
@@ -28,7 +28,7 @@
       <artifactId>rekindle-test-support</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Makes the cipher text that the decoder is held against. -->
+    <!-- Creates the ciphertext for the decoder's tests. -->
     <dependency>
       <groupId>com.google.crypto.tink</groupId>
       <artifactId>tink</artifactId>
@@ -53,7 +53,7 @@
 
   <build>
     <plugins>
-      <!-- java -jar works beside the jars of common and bbolt-reader; native access is renameat2 alone. -->
+      <!-- java -jar works beside the jars of common and bbolt-reader. Only renameat2 needs native access. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>

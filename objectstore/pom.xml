@@ -12,7 +12,7 @@
 
   <artifactId>rekindle-objectstore</artifactId>
   <name>Rekindle: object store</name>
-  <description>One small interface and its stores. Knows nothing of etcd.</description>
+  <description>The object store interface and its implementations. Independent of etcd.</description>
 
   <dependencies>
     <dependency>
@@ -23,7 +23,7 @@
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>
       <exclusions>
-        <!-- One HTTP client is enough, and it is the one whose name resolution can be guarded. -->
+        <!-- One HTTP client is enough, and this one lets us check the addresses that it resolves. -->
         <exclusion>
           <groupId>software.amazon.awssdk</groupId>
           <artifactId>netty-nio-client</artifactId>
@@ -88,7 +88,7 @@
       <groupId>com.google.cloud</groupId>
       <artifactId>google-cloud-storage</artifactId>
       <exclusions>
-        <!-- Annotations, which nothing asks for when it runs; not shipped, and so not to be on the list of what is. -->
+        <!-- These annotations are unused at run time. They are not shipped, so the SBOM must not list them. -->
         <exclusion>
           <groupId>org.jspecify</groupId>
           <artifactId>jspecify</artifactId>
@@ -99,7 +99,7 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- One class of it, io.grpc.Context: OpenCensus, which Google's HTTP client calls for every request, keeps its own in there. -->
+    <!-- Provides io.grpc.Context for OpenCensus, which Google's HTTP client calls for every request. -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-api</artifactId>
@@ -110,7 +110,7 @@
       <artifactId>rekindle-test-support</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- What the S3 SDK logs is read by a test that looks for secrets in it. -->
+    <!-- A test searches the S3 SDK's log for secrets. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>

@@ -12,7 +12,7 @@
 
   <artifactId>rekindle-test-architecture</artifactId>
   <name>Rekindle: architecture</name>
-  <description>Holds the arrows between modules.</description>
+  <description>Enforces the direction of dependencies between modules, and checks the docs.</description>
 
   <properties>
     <!-- Most of these tests wait for servers and run each line once: the C2 compiler would use 40% of the CPU. -->

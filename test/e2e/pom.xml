@@ -12,10 +12,10 @@
 
   <artifactId>rekindle-test-e2e</artifactId>
   <name>Rekindle: end to end</name>
-  <description>Tests against a real cluster, and the owners of etcd that live there.</description>
+  <description>Tests against a real cluster and the owners of etcd in it.</description>
 
   <properties>
-    <!-- One class at a time: a controller that is installed leads what it finds in every namespace. -->
+    <!-- One class at a time: an installed controller reconciles every namespace. -->
     <tests.forks>1</tests.forks>
   </properties>
 

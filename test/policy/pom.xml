@@ -12,10 +12,10 @@
 
   <artifactId>rekindle-test-policy</artifactId>
   <name>Rekindle: policies</name>
-  <description>Holds the admission policies of config/policy against a real API server.</description>
+  <description>Tests the admission policies of config/policy against a real API server.</description>
 
   <properties>
-    <!-- Most of these tests wait for servers and run each line once: the second compiler would take two fifths of the processors. -->
+    <!-- Most of these tests wait for servers and run each line once: the C2 compiler would use 40% of the CPU. -->
     <tests.java>-XX:TieredStopAtLevel=1</tests.java>
   </properties>
 

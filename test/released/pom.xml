@@ -12,7 +12,7 @@
 
   <artifactId>rekindle-test-released</artifactId>
   <name>Rekindle: releases</name>
-  <description>Holds today's build to what earlier releases have left with their users.</description>
+  <description>Tests the current build against the backups, resources and output of earlier releases.</description>
 
   <properties>
     <!-- Most of these tests wait for servers and run each line once: the C2 compiler would use 40% of the CPU. -->

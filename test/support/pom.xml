@@ -50,7 +50,7 @@
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
     </dependency>
-    <!-- What hack/test runs the tests of every module with. -->
+    <!-- hack/test runs every module's tests with this launcher. -->
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-console</artifactId>
