@@ -1,4 +1,4 @@
-# Looks for every key that was acknowledged up to the backup's revision, and for none of the later ones, by the log of one writer.
+# Checks one writer's log against etcd: every key acknowledged up to the backup's revision exists, and no later one.
 apiVersion: v1
 kind: Pod
 metadata: {name: "@name@"}

@@ -1,4 +1,4 @@
-# Where backups live: an administrator's object, which everybody else only names. Its keys are in the install's namespace.
+# An administrator creates the destination, and users refer to it by name. Its credentials are in the install namespace.
 apiVersion: rekindle.dev/v1alpha1
 kind: EtcdBackupDestination
 metadata: {name: offsite}

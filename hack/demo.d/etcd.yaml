@@ -1,4 +1,4 @@
-# Found before ready: members of a new cluster need each other to become ready.
+# DNS lists pods before they are ready, because new members need each other to become ready.
 apiVersion: v1
 kind: Service
 metadata: {name: etcd}
@@ -8,7 +8,7 @@ spec:
   selector: {app: etcd}
   ports: [{name: client, port: 2379}, {name: peer, port: 2380}]
 ---
-# All by flags, all pods at once, ready with a quorum; the data is in a directory of the volume.
+# Flags configure etcd. The pods start together and are ready with a quorum. The data is in a subdirectory of the volume.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: etcd}

@@ -1,5 +1,5 @@
-# Turns what hack/demo has printed into an animated picture: one line of text after the other, with the pauses cut short. Where nothing is animated, the
-# end is shown. Each line of input is its time in milliseconds, a tab, and the text.
+# Turns the output of hack/demo into an animated SVG, line by line and with shorter pauses. A viewer without animation shows the end.
+# Each line of input has its time in milliseconds, a tab, and the text.
 BEGIN {
   FS = "\t"
   longest_pause = 1500
@@ -25,7 +25,7 @@ BEGIN {
 END {
   tall = 28 + (count + 1) * height
   printf "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"1090\" height=\"%d\" viewBox=\"0 0 1090 %d\" role=\"img\" xml:space=\"preserve\">\n", tall, tall
-  print "<title>A recording of hack/demo: a backup, the loss of everything, a restore that is verified, the same once more, and two refusals</title>"
+  print "<title>A recording of hack/demo: two backups, two verified restores, and two refused snapshots</title>"
   print "<style>"
   print "text{font:13px ui-monospace,SFMono-Regular,Menlo,Consolas,monospace;white-space:pre;fill:#c9d1d9;animation:come .2s both}"
   print ".step{fill:#79c0ff;font-weight:bold}.good{fill:#7ee787}.refused{fill:#ffa657}"

@@ -1,4 +1,4 @@
-# An object store of one pod; its bucket is a directory of its drive. What it keeps is gone with the pod, which is as well in a demonstration.
+# An object store in one pod. Its bucket is a directory, which is deleted with the pod.
 apiVersion: v1
 kind: Namespace
 metadata:

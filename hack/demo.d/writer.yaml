@@ -1,4 +1,4 @@
-# Puts numbered keys until it is ended; its log says which of them were acknowledged.
+# Puts numbered keys until it is stopped, and logs those that etcd acknowledges.
 apiVersion: v1
 kind: Pod
 metadata: {name: "@name@"}
