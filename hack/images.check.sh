@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2030,SC2031,SC2034 # each image has a subshell, and hack/images reads the variables
-# Tries images out as a node would run them: unpacked from their tar, as a user without rights. Sourced by hack/images.
+# Tests images as a node would run them: unpacked from their tar, as an unprivileged user. Sourced by hack/images.
 
 RUNS=15
 LINKED_PERCENT=95
@@ -31,7 +31,7 @@ check() { # NAME...
   containerd_takes "$@"
 }
 
-# Measures starts with the cache of linked classes and without.
+# Measures the start-up time with and without the AOT cache.
 measure() { # NAME...
   local name
   for name; do
@@ -50,7 +50,7 @@ measure() { # NAME...
   done
 }
 
-# Builds once more, from a copy of the sources at another place, with nothing that the first build left, and compares digests.
+# Builds again from a clean copy of the sources at another path, and compares the digests.
 same_again() { # NAME...
   local name copy=$OUT/again git
   rm -rf "$copy"
@@ -59,7 +59,7 @@ same_again() { # NAME...
   (cd "$REKINDLE_ROOT" && git ls-files -z --cached --others --exclude-standard | tar --null -T - -c) | tar -x -C "$copy"
   GIT_DIR=$git GIT_OPTIONAL_LOCKS=0 REKINDLE_CACHE=$copy/cache "$copy/hack/images" "$@" >/dev/null || die "the second build failed; see $copy/target/images"
   for name; do
-    diff "$OUT/$name.facts" "$copy/target/images/$name.facts" >&2 || die "$name: two builds, two digests; the second is in $copy/target/images"
+    diff "$OUT/$name.facts" "$copy/target/images/$name.facts" >&2 || die "$name: two builds have different digests; the second is in $copy/target/images"
     say "$name: two builds, one digest"
   done
   rm -rf "$copy"
@@ -69,7 +69,7 @@ ended() { # STATUS NAME
   stop_server
   stop "${STARTED_PID:-}"
   stop_etcd
-  if [ "$1" -eq 0 ]; then say "$2: holds"; else say "$2: the check failed; its files are in $OUT/$2.check"; fi
+  if [ "$1" -eq 0 ]; then say "$2: passed"; else say "$2: the check failed; its files are in $OUT/$2.check"; fi
 }
 
 # Lays out the layers of the first image in a tar, one over the other.
@@ -90,20 +90,20 @@ users_of() { # TAR
   done
 }
 
-# Of everything that could be run, an image holds java, and the libraries that it is linked to.
+# Checks that java and its libraries are the image's only executable files.
 only_java() { # ROOT
   local others
   others=$(cd "$1" && find . -type f -perm /111 ! -path ./jre/bin/java ! -name '*.so' ! -name '*.so.[0-9]*')
-  [ -z "$others" ] || die "programs that do not belong into an image: $others"
+  [ -z "$others" ] || die "unexpected programs in the image: $others"
   others=$(find "$1" ! -type l \( -perm /6000 -o \( -perm /022 ! -path "$1/tmp" \) \))
-  [ -z "$others" ] || die "open to all, or with rights of their own: $others"
+  [ -z "$others" ] || die "files with unsafe permissions: $others"
   [ -x "$1/jre/bin/java" ] || die "there is no java in $1"
 }
 
 # Checks that the SBOM lists exactly the files with code, and equals the file beside the image.
 lists_its_materials() { # NAME ROOT
   local file=$2/sbom/$1.cdx.json listed inside code jars
-  cmp -s "$file" "$OUT/$1.cdx.json" || die "the image has another list of materials than target/images/$1.cdx.json"
+  cmp -s "$file" "$OUT/$1.cdx.json" || die "the image's SBOM differs from target/images/$1.cdx.json"
   # Before them come the tools that wrote the list.
   listed=$(sed -n '/^  "components"/,$p' "$file" | tr -d ' \n' | grep -o '"SHA-256","content":"[0-9a-f]*"' | cut -d '"' -f 6 | sort -u)
   inside=$(find "$2" -type f -exec sha256sum {} + | cut -d ' ' -f 1 | sort -u)
@@ -131,18 +131,18 @@ mostly_linked() { # NAME ROOT
   local all linked
   all=$(grep -c ' source: ' "$2/tmp/loaded" || true)
   linked=$(grep -c ' source: shared objects file' "$2/tmp/loaded" || true)
-  say "$1: $linked of $all classes of a start were linked beforehand"
+  say "$1: $linked of $all loaded classes came from the AOT cache"
   [ "$all" -gt 0 ] && [ $((linked * 100)) -ge $((all * ${linked_percent:-$LINKED_PERCENT})) ] ||
     die "too few; hack/images --record $1 records what a start loads (see $2/tmp/loaded)"
 }
 
-# Shows that the strict runs of this check can fail at all: a jar with another stamp is another jar.
+# Checks that a strict run can fail: Java must reject the cache if a jar's timestamp changes.
 refuses_what_was_recorded_for_other_jars() { # ROOT
   local jar
   for jar in "$1"/app/lib/*.jar; do :; done
   touch -d @2 "$jar"
-  ! java_strictly "$1" "${USERS[0]}" >"$OUT/strict.log" 2>&1 || die "Java took a record that does not fit"
-  grep -q 'AOT' "$OUT/strict.log" || die "Java did not say that the record does not fit: $(cat "$OUT/strict.log")"
+  ! java_strictly "$1" "${USERS[0]}" >"$OUT/strict.log" 2>&1 || die "Java accepted a stale AOT cache"
+  grep -q 'AOT' "$OUT/strict.log" || die "Java did not report the stale AOT cache: $(cat "$OUT/strict.log")"
   touch -d @"$STAMP" "$jar"
 }
 
@@ -200,11 +200,11 @@ is_minio() { # PORT
   )
 }
 
-# Starts what the image of a test holds, and asks it something.
+# Starts the program of a test image, and sends it a request.
 try_out_test_image() { # NAME ROOT
   local name=$1 root=$2 user=${USERS[0]} log=$2.log port=$((20000 + RANDOM % 10000)) others
   others=$(cd "$root" && find . -type f -perm /111 ! -path './usr/local/bin/*')
-  [ -z "$others" ] || die "programs that do not belong into an image: $others"
+  [ -z "$others" ] || die "unexpected programs in the image: $others"
   mkdir -p "$root/tmp/lab"
   chown "$user" "$root/tmp/lab"
   case $name in
@@ -238,7 +238,7 @@ try_out_test_image() { # NAME ROOT
   rm -f "$log"
 }
 
-# Gives each tar to a containerd of its own, which unpacks it, and compares the digests that it then knows.
+# Imports each tar into a temporary containerd, and compares the digests that it reports.
 containerd_takes() { # NAME...
   local home=$OUT/containerd bin name kind reference digest known
   bin=$(tool containerd)
@@ -259,13 +259,13 @@ TOML
   until_it $STARTED_PID "$home/log" "$bin/ctr" --address "$home/socket" version
   for name; do
     "$bin/ctr" --address "$home/socket" images import "$OUT/$name.tar" >>"$home/log" 2>&1 ||
-      die "containerd does not take target/images/$name.tar: $(tail -n 1 "$home/log")"
+      die "containerd cannot import target/images/$name.tar: $(tail -n 1 "$home/log")"
     while read -r kind reference digest _; do
       [ "$kind" = image ] || continue
       known=$("$bin/ctr" --address "$home/socket" images ls "name==$(full_name "$reference")" 2>>"$home/log" | awk 'NR == 2 { print $3 }')
       [ "$known" = "$digest" ] || die "containerd knows $reference as '$known', not as $digest"
     done <"$OUT/$name.facts"
-    say "$name: containerd takes it"
+    say "$name: containerd imports it"
   done
   stop "$STARTED_PID"
   trap - EXIT

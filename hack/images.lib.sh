@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What an image is made of: a directory in its final layout, packed into layers, and one tar around them. Sourced by hack/images
+# Packs a directory into the layers of an image, and those into one tar. Sourced by hack/images
 # and hack/mkimage, which set CREATED.
 #
 # The tar holds the OCI layout (blobs, index.json) and the manifest.json of `docker save` beside it, over the same blobs: containerd, Docker and
@@ -13,7 +13,7 @@ LAYER_FORMAT=tar+gzip
 case $(uname -m) in
   x86_64 | amd64) ARCH=amd64 ;;
   aarch64 | arm64) ARCH=arm64 ;;
-  *) die "does not know what images call the architecture $(uname -m)" ;;
+  *) die "unsupported architecture $(uname -m)" ;;
 esac
 
 digest_of() { sha256sum "$1" | cut -d' ' -f1; }
@@ -54,7 +54,7 @@ begin_image() { # DIRECTORY
   mkdir -p "$IMAGE_DIR/blobs/sha256"
 }
 
-# Moves a file among the blobs; leaves its digest and size in BLOB and BLOB_SIZE.
+# Moves a file to the blobs, and sets BLOB and BLOB_SIZE to its digest and size.
 blob() { # FILE
   BLOB=$(digest_of "$1") BLOB_SIZE=$(stat -c %s "$1")
   mv "$1" "$IMAGE_DIR/blobs/sha256/$BLOB"

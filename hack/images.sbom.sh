@@ -31,7 +31,7 @@ java_component() { # ROOT
   (cd "$1" && printf '%s\n' jre/bin/java jre/lib/modules && find jre/lib -name '*.so' -o -name '*.jar' | LC_ALL=C sort) | file_components "$1" | sed 's/^\[//; s/$/}/'
 }
 
-# The libraries of glibc, of the distribution that they say they are of, and others that lie beside the JRE.
+# Lists the glibc libraries with their distribution, and the other libraries outside the JRE.
 libraries_components() { # ROOT
   local path said version purl names=() name libraries=() others=()
   for name in $GLIBC; do names+=(-o -name "$name"); done

@@ -23,7 +23,7 @@ die() {
   exit 1
 }
 
-# Makes a directory, or says what to do where that cannot be.
+# Creates a directory, or fails with the next step.
 make_directory() { # DIRECTORY WHAT_TO_DO
   { mkdir -p "$1" && [ -w "$1" ]; } 2>/dev/null || die "$1 is no directory that $(id -un) can write to; $2"
 }
@@ -117,7 +117,7 @@ tool() { # NAME
 
 tool_version() { "$REKINDLE_ROOT/hack/tools" --list | awk -v name="$1" '$1 == name { print $2 }'; } # NAME
 
-# Whether hack/images can build here; says why not.
+# Succeeds if hack/images can build here. Otherwise it prints the reason.
 images_can_be_built() {
   local as_root=() switch=kernel.apparmor_restrict_unprivileged_userns
   [ "$(uname -s)" = Linux ] || { echo "images are built on Linux only"; return 1; }
@@ -151,7 +151,7 @@ overlays_can_be_mounted() {
     mount -t overlay -o lowerdir=/mnt/lower,upperdir=/mnt/upper,workdir=/mnt/work none /mnt/all' 2>/dev/null
 }
 
-# How a whole cluster can run here: with kind where Docker runs, else as root in namespaces of its own. Fails where it cannot, and says why.
+# Prints the cluster's driver: kind if Docker runs, or else the local one, which needs root. If neither works, it prints the reason and fails.
 cluster_driver() {
   if docker info >/dev/null 2>&1; then
     echo kind
@@ -162,7 +162,7 @@ cluster_driver() {
     echo "Docker does not run, and without it root is needed"
     return 1
   elif ! overlays_can_be_mounted || ! cgroups_can_be_made; then
-    echo "Docker does not run, and whatever contains this machine lets root make no namespaces, mounts or cgroups"
+    echo "Docker does not run, and root in this container cannot create namespaces, mounts or cgroups"
     return 1
   else
     echo local

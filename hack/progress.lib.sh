@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Tells how far hack/test has come, and where its time went. Source it after tests.lib.sh.
+# Reports the progress and the timings of hack/test. Source it after tests.lib.sh.
 #
 # A step is a phase (see `phase` in lib.sh) or a test class. RESULTS/steps lists those of this run, and KNOWN_SECONDS has the CPU time of each in an earlier run.
 

@@ -7,7 +7,7 @@
 
 COMPILED=$REKINDLE_ROOT/target/compiled
 KNOWN_SECONDS=$REKINDLE_ROOT/hack/test.d/seconds # "wall CPU name" of the phases, and of the classes that take two seconds or more
-GROUP_SECONDS=500                                # the classes of a group take about so long together
+GROUP_SECONDS=500                                # the target duration of a group
 
 # The directories of all modules, in the order of their dependencies.
 modules() { sed -n 's|^ *<module>\(.*\)</module>|\1|p' "$REKINDLE_ROOT/pom.xml"; }
@@ -188,7 +188,7 @@ run_groups() { # PLAN RESULTS AT_ONCE JUNIT_OPTION...
   while read -r _ name module classes <&3; do
     while [ ${#pids[@]} -ge "$at_once" ]; do await_one "$results" "$plan"; done
     [ "$(date +%s)" -lt "${UNTIL:-9999999999}" ] || break
-    [ -z "${UNTIL:-}" ] || TESTS_LIMIT=$((UNTIL - $(date +%s) + 1)) # of 0 seconds timeout makes no end
+    [ -z "${UNTIL:-}" ] || TESTS_LIMIT=$((UNTIL - $(date +%s) + 1)) # timeout treats 0 seconds as no limit
     # shellcheck disable=SC2086 # names are words
     run_group "$results/$name" "$module" $classes -- "$@" &
     pids+=($!)
@@ -226,7 +226,7 @@ say_what_ended() { # RESULTS PLAN
     [ "$failed" -eq 0 ] || said="$said, $failed FAILED"
     [ "$left_groups" -eq 0 ] || said="$said; groups left: $left_groups"
     say "$(date +%T) $said"
-    # What failed, as JUnit or Maven says it. awk reads to the end, where head would break the pipe and end the run.
+    # Prints the failures that JUnit or Maven reports. awk reads to the end, because head would break the pipe and end the run.
     [ "$failed" -eq 0 ] || sed -n '/^Failures (/,/^Test run finished/p; /^\[ERROR\]/p' "$group/said" | awk 'NR <= 100' >&2
     [ "$failed" -eq 0 ] || [ -n "$(find "$group" -name 'TEST-*.xml' -print -quit)" ] || tail -n 60 "$group/said" >&2
   done <"$2"

@@ -1,4 +1,4 @@
-# What hack/cluster check runs: a server that keeps its pages on a volume, under the restricted standard, and a policy that changes ConfigMaps.
+# The objects of hack/cluster check: a restricted pod that serves pages from a volume, and a policy that mutates ConfigMaps.
 apiVersion: v1
 kind: Service
 metadata: {name: pages}

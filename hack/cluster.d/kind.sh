@@ -22,18 +22,18 @@ kind_check_programs() { need_tools kube-api kind; }
 
 kind_check_free() {
   ! kind get clusters 2>/dev/null | grep -qxF "$KIND_NAME" ||
-    die "kind has a cluster $KIND_NAME already, of which $DIR knows nothing; remove it with: kind delete cluster --name $KIND_NAME"
+    die "kind has a cluster $KIND_NAME already, which $DIR does not record; remove it with: kind delete cluster --name $KIND_NAME"
 }
 
 kind_check_options() { # K8S API_SERVERS
   case $1 in
     1.36.*) ;;
-    *) say "hack/cluster: Kubernetes $1 is not what the tests are written for (1.36): a MutatingAdmissionPolicy is on by default since then alone" ;;
+    *) say "hack/cluster: Kubernetes $1 is not what the tests are written for (1.36): a MutatingAdmissionPolicy is off by default before that" ;;
   esac
 }
 
-# One API server to a control-plane node, each with a member of the one etcd cluster; a worker for the pods when there are several, as kind keeps
-# them off control-plane nodes then.
+# Each control-plane node has one API server and one etcd member. With several, kind schedules no pods
+# on them, so a worker is added.
 kind_config() { # API_SERVERS
   cat <<YAML
 kind: Cluster
@@ -52,7 +52,7 @@ kind_up() { # K8S API_SERVERS
   [ "$1" = "$(kind_default_k8s)" ] || image=kindest/node:v$1
   kind_config "$2" >"$DIR/kind.yaml"
   kind create cluster --name "$KIND_NAME" --config "$DIR/kind.yaml" --image "$image" --kubeconfig "$DIR/admin.conf" --wait 120s >&2 ||
-    die "kind made no cluster; see above"
+    die "kind created no cluster; see above"
   kubectl --namespace kube-system rollout status --timeout=60s deployment/coredns >&2
 }
 

@@ -25,11 +25,11 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * Turns what {@code -XX:DumpLoadedClassList} recorded into a list that can be kept, and that list into one that {@code -Xshare:dump} takes.
+ * Normalizes the output of {@code -XX:DumpLoadedClassList} for version control, and expands that list for {@code -Xshare:dump}.
  *
- * <p>A recording is never the same twice: threads load classes in another order, and a handshake or a retry more loads a few more. So the list is kept
- * with the sources, without what changes with every build: the classes of our own jars, all of which count, and the places in pools of constants
- * ({@code @cp}), all of which are linked as far as their classes are in the list.
+ * <p>Recordings differ: threads load classes in another order, and an extra handshake or retry loads more. So the list is stored
+ * with the sources. It omits what changes with every build: our own classes, which are all included, and the constant pool entries
+ * ({@code @cp}), which are linked if their classes are in the list.
  *
  * <p>{@code java ClassList.java keep RECORDING}, or {@code java ClassList.java complete LIST JRE JAR...}, where the JRE is the one that will run them:
  * jlink generates some classes anew. {@code link} is like {@code complete}, but includes only those of our classes that the list names. All print to
@@ -51,7 +51,7 @@ class ClassList {
         }
     }
 
-    /** The names of classes that are not ours, and the shapes of calls that Java would otherwise generate code for, each sorted. */
+    /** The sorted names of third-party classes, and the sorted call shapes that Java would otherwise generate code for. */
     private static List<String> kept(List<String> recording) {
         return Stream.concat(
                         recording.stream()
@@ -89,7 +89,7 @@ class ClassList {
         return lines;
     }
 
-    /** Adds, of the classes under a directory, those that are wanted, with the places in their pools that Java can link beforehand. */
+    /** Adds the wanted classes under a directory, with the constant pool entries that Java can link in advance. */
     private static void collect(Path directory, Predicate<String> wanted, Map<String, List<Integer>> found) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             files.filter(file -> file.toString().endsWith(".class")).forEach(file -> {

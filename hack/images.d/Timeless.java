@@ -13,12 +13,12 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 
 /**
- * Takes out of a cache of linked classes when it was made. Java stores with every soft reference when it was last used, in milliseconds since the
- * machine started, and nothing else in the file depends on the time. Zero says: not of late. A node that has been up for longer than the machine that
- * built the image takes the recorded times for no more than that, too.
+ * Removes the timestamps from an AOT cache. Java stores the last use of every soft reference, in milliseconds since
+ * boot, and nothing else in the file depends on the time. Zero means not recently used. A node with a longer uptime than the
+ * build host reads the recorded times the same way.
  *
  * <p>{@code java Timeless.java CACHE LOG}, where the log of the dump has {@code aot+map=info} and {@code aot+map+oops=trace} without decorations: it
- * says where the objects are, so nothing is assumed of how Java lays them out. What is found in another state than the log says is refused.
+ * locates the objects, so this assumes nothing about their layout. It fails if the file differs from the log.
  */
 class Timeless {
     private static final Pattern REGION = Pattern.compile("=+ region =+ \\d+ \"(\\w+)\"");
@@ -73,7 +73,7 @@ class Timeless {
         cache.putInt(CRC_AT, crc(HEADER_SUMMED_FROM, headerSize - HEADER_SUMMED_FROM));
     }
 
-    /** What the log says of the region "hp", the objects. */
+    /** The log's description of the heap region "hp". */
     private static Map<String, Long> regionOfObjects(List<String> log) {
         Map<String, Long> fields = new HashMap<>();
         String region = "";
@@ -91,7 +91,7 @@ class Timeless {
         throw new IllegalStateException("the log does not say where the objects are");
     }
 
-    /** Where the header keeps this sum: it must be there once, or this is not what it is taken for. */
+    /** Returns the position of this checksum, which the header must contain exactly once. */
     private int whereIs(int sum, int headerSize) {
         int[] places = IntStream.iterate(HEADER_SUMMED_FROM, at -> at < headerSize - 3, at -> at + 4)
                 .filter(at -> cache.getInt(at) == sum)

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Images that only tests run: programs without libraries, from hack/tools, laid out as their makers lay them out. Sourced by hack/images.
+# Images for tests only: static programs from hack/tools, laid out as in their upstream images. Sourced by hack/images.
 
 # shellcheck disable=SC2034 # for hack/images
 TESTS='etcd-3.5 etcd-3.6 etcd-3.7 minio writer kube-api kube-node'

@@ -20,7 +20,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata: {name: coredns, namespace: kube-system}
 data:
-  # Pods have no way out, so nothing is forwarded: other names are refused at once. Answers are not cached, as tests rename and replace things.
+  # Pods cannot reach the internet, so other names are refused at once. Answers are not cached, because tests rename and replace objects.
   Corefile: |
     .:53 {
         errors

@@ -7,5 +7,5 @@ healthzBindAddress: 127.0.0.1:10256
 metricsBindAddress: 127.0.0.1:10249
 nodePortAddresses: [@NODE@/32]
 clientConnection: {kubeconfig: @DIR@/proxy.conf}
-# Connection tracking is the whole machine's: left as it is.
+# The settings of connection tracking apply to the whole machine, so they stay unchanged.
 conntrack: {maxPerCore: 0, min: 0, tcpEstablishedTimeout: 0s, tcpCloseWaitTimeout: 0s}

@@ -10,7 +10,7 @@ MARK=rekindle-node:$DIR # an argument of the node's processes, by which they are
 
 local_default_k8s() { tool_version kube-api; }
 
-# Pids of the node's first process and of the one that made its namespaces, zombies left out.
+# Prints the PIDs of the node's first process and of the one that created its namespaces, without zombies.
 node_processes() {
   local file
   for file in /proc/[0-9]*/cmdline; do
@@ -18,7 +18,7 @@ node_processes() {
   done 2>/dev/null
 }
 
-node_pid() { # the pid, as this machine sees it, of the process that is number 1 to itself
+node_pid() { # the host's PID of the node's process 1
   local pid
   for pid in $(node_processes); do
     ! awk '$1 == "NSpid:" && $NF == 1 && NF > 2 { found = 1 } END { exit !found }' "/proc/$pid/status" 2>/dev/null || { echo "$pid"; return; }
@@ -26,10 +26,10 @@ node_pid() { # the pid, as this machine sees it, of the process that is number 1
 }
 
 local_check_machine() {
-  [ "$(uname -s)" = Linux ] || die "the local driver runs on Linux alone; start Docker and use --driver kind"
-  [ "$(id -u)" -eq 0 ] || die "the local driver makes namespaces, mounts and cgroups, which needs root; run it under sudo"
+  [ "$(uname -s)" = Linux ] || die "the local driver runs only on Linux; start Docker and use --driver kind"
+  [ "$(id -u)" -eq 0 ] || die "the local driver creates namespaces, mounts and cgroups, which needs root; run it under sudo"
   unshare --fork --pid --mount --net true 2>/dev/null ||
-    die "root may make no namespaces here, as in a container without privileges; start that with them, or use --driver kind"
+    die "root cannot create namespaces here, as in a container without privileges; start that with them, or use --driver kind"
 }
 
 local_check_options() { # K8S API_SERVERS
@@ -102,13 +102,13 @@ pause_image() { echo "registry.k8s.io/pause:$(tool_version pause)"; }
 coredns_image() { echo "registry.k8s.io/coredns/coredns:v$(tool_version coredns)"; }
 
 write_images() {
-  mkdir "$DIR/tmp" # so that what mkimage works on goes with the rest if this is killed
+  mkdir "$DIR/tmp" # `down` then deletes mkimage's temporary files after a kill
   local -x TMPDIR=$DIR/tmp
   "$REKINDLE_ROOT/hack/mkimage" "$(pause_image)" /pause "$(tool pause)/pause:/pause" >"$DIR/images/pause.tar"
   "$REKINDLE_ROOT/hack/mkimage" "$(coredns_image)" /usr/local/bin/coredns "$(tool coredns)/coredns" >"$DIR/images/coredns.tar"
 }
 
-# The node mounts its own directories over these; those that are missing are made for it, parents first, and removed by `down`.
+# The node mounts its own directories over these. Missing ones are created, parents first, and `down` removes them.
 make_mount_points() {
   local path parent
   for path in $PRIVATE_DIRECTORIES; do
@@ -118,7 +118,7 @@ make_mount_points() {
   done
 }
 
-# cgroup v1 has a tree for each controller, v2 has one, in which a controller must be handed down.
+# cgroup v1 has a tree for each controller. v2 has one tree, in which each controller must be delegated.
 make_cgroups() {
   local tree controller controllers
   if [ -e /sys/fs/cgroup/cgroup.controllers ]; then
@@ -144,7 +144,7 @@ start_node() { # API_SERVERS
 join_network() {
   local pid=''
   await "the node's first process" node_pid_into pid
-  ip link add "$LINK" type veth peer name eth0 netns "$pid" || die "no link to the node could be made; see above"
+  ip link add "$LINK" type veth peer name eth0 netns "$pid" || die "could not create the link to the node; see above"
   ip address add "$MACHINE/29" dev "$LINK"
   ip link set "$LINK" up
   # Lets a controller outside of the cluster reach pods. The route disappears with the link.
@@ -156,7 +156,7 @@ node_pid_into() { # VARIABLE
   [ -n "${!1}" ]
 }
 
-await() { # WHAT COMMAND...: until it succeeds; at once an error when a process of the node has ended
+await() { # WHAT COMMAND...: retries until it succeeds; fails at once if a process of the node has exited
   local what=$1 deadline=$((SECONDS + 300))
   shift
   until "$@" >"$DIR/log/await.log" 2>&1; do
@@ -166,13 +166,13 @@ await() { # WHAT COMMAND...: until it succeeds; at once an error when a process 
     fi
     if [ "$SECONDS" -ge "$deadline" ] || { [ "$what" != "the node's first process" ] && [ -z "$(node_pid)" ]; }; then
       cat "$DIR/log/node.log" "$DIR/log/await.log" >&2 || true
-      die "$what did not get ready; what was said is above, logs are in $DIR/log"
+      die "$what did not become ready; see above, and the logs in $DIR/log"
     fi
     sleep 0.2
   done
 }
 
-# A busy API server may say now and then that it is not ready; a cluster that was taken for down would be removed by the next `up`.
+# A busy API server is sometimes not ready. The next `up` would remove a cluster that is reported as down.
 local_is_up() {
   local deadline=$((SECONDS + 30))
   while [ -n "$(node_pid)" ] && [ ! -s "$DIR/ended" ]; do
@@ -190,18 +190,18 @@ local_down() {
     kill -KILL "$pid" 2>/dev/null || true
     wait_until_ended "$pid"
   done
-  ip link delete "$LINK" 2>/dev/null || true # as a rule it went with the node's network
+  ip link delete "$LINK" 2>/dev/null || true # usually deleted with the node's network
   remove_cgroups
   if [ -f "$DIR/made" ]; then
     tac "$DIR/made" | while read -r path; do rmdir "$path" 2>/dev/null || true; done
   fi
 }
 
-# A process is a zombie only after all others of its namespace have ended; nobody may ever reap it here.
+# The process becomes a zombie only after all others in its namespace have exited. It may never be reaped here.
 wait_until_ended() { # PID
   local deadline=$((SECONDS + 120))
   while grep -q '^State:[[:space:]]*[^ZX[:space:]]' "/proc/$1/status" 2>/dev/null; do
-    [ "$SECONDS" -lt "$deadline" ] || die "process $1 of the node does not end"
+    [ "$SECONDS" -lt "$deadline" ] || die "process $1 of the node does not exit"
     sleep 0.05
   done
 }
@@ -224,13 +224,13 @@ local_status() {
   printf 'memory       %s MiB of all processes of the node\n' "$(node_memory)"
 }
 
-node_memory() { # in MiB, what is shared counted once
+node_memory() { # in MiB; shared pages count once
   local pid
   for pid in $(descendants "$(node_pid)"); do cat "/proc/$pid/smaps_rollup" 2>/dev/null || true; done |
     awk '$1 == "Pss:" { kib += $2 } END { printf "%d\n", kib / 1024 }'
 }
 
-descendants() { # PID -> it and all below it
+descendants() { # PID -> it and its descendants
   ps -e -o pid=,ppid= | awk -v root="$1" '
     { parent[$1] = $2 }
     END { for (pid in parent) for (at = pid; at in parent; at = parent[at]) if (at == root) { print pid; break } }'

@@ -1,9 +1,9 @@
 # shellcheck shell=bash
-# Certificates and kubeconfigs of the local driver, good for a year, which is longer than any cluster of it lives. Source it.
+# Creates the local driver's certificates and kubeconfigs, valid for a year. Source it.
 
 new_certificate() { # NAME SUBJECT [OPTION...]
   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 365 -config <(printf '[req]\ndistinguished_name=dn\n[dn]\n') \
-    -keyout "$1.key" -out "$1.crt" -subj "$2" "${@:3}" 2>/dev/null || die "openssl made no certificate for $1 (version 3 or newer is needed)"
+    -keyout "$1.key" -out "$1.crt" -subj "$2" "${@:3}" 2>/dev/null || die "openssl created no certificate for $1 (version 3 or newer is needed)"
 }
 
 new_authority() { # NAME
@@ -34,7 +34,7 @@ make_pki() { # DIRECTORY API_SERVER_ADDRESS...
   openssl ec -in sa.key -pubout -out sa.pub 2>/dev/null
 }
 
-# One context for each API server, so that a test can ask the one or the other: rekindle, which is the current one, rekindle-2, and so on.
+# Each API server has a context, so that a test can select one: rekindle (the current context), rekindle-2, and so on.
 make_kubeconfig() { # PKI_DIRECTORY USER API_SERVER_ADDRESS... >kubeconfig
   local pki=$1 user=$2 address name=rekindle number=1 clusters='' contexts=''
   for address in "${@:3}"; do

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034
-# What the two halves of the local driver agree on: local.sh on the machine, and node in its namespaces.
+# Settings shared by the two halves of the local driver: local.sh on the host, and node in its namespaces.
 
 # The link between the machine (.1) and the node (.2, and one more address for each further API server). The range is the one for benchmarks
 # (RFC 2544), which no network routes.
@@ -12,7 +12,7 @@ MAX_API_SERVERS=5
 # The node pulls from a registry at this address over plain HTTP. It cannot reach the machine's loopback interface.
 REGISTRY=$MACHINE:5000
 
-# These exist in the node's namespaces alone.
+# These exist only in the node's namespaces.
 PODS=10.244.0.0/16
 SERVICES=10.96.0.0/16
 API_SERVICE=10.96.0.1 # the first address of the range, by definition
