@@ -220,7 +220,7 @@ public enum Reason {
             "StoreDenied",
             Meaning.FAILURE,
             "The store rejected the credentials or denied the operation.",
-            "Grant the permissions listed in docs/how-to/aws-s3.md or google-cloud-storage.md."),
+            "Grant the permissions listed in docs/how-to/stores.md."),
     STORE_UNSUITABLE(
             "StoreUnsuitable",
             Meaning.FAILURE,
