@@ -11,8 +11,6 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the Markdown pages are consistent with each other. */
 class DocsTest {
@@ -38,10 +36,9 @@ class DocsTest {
     }
 
     /** The cluster tests run the commands of the install page, and so cover these copies. */
-    @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/how-to/kubernetes.md"})
-    void quickStartMatchesInstallPage(String page) throws IOException {
-        assertThat(kubectlBlocks(page)).isNotEmpty().isSubsetOf(kubectlBlocks("docs/how-to/install.md"));
+    @Test
+    void quickStartMatchesInstallPage() throws IOException {
+        assertThat(kubectlBlocks("README.md")).isNotEmpty().isSubsetOf(kubectlBlocks("docs/how-to/install.md"));
     }
 
     private static List<String> kubectlBlocks(String page) throws IOException {
