@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A row of the page's summary.
+ * A row of the full report's summary.
  *
  * @param format formats the value and the goal
  * @param value is empty if a step was not measured

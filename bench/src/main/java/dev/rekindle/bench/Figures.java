@@ -3,7 +3,7 @@ package dev.rekindle.bench;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The figures of the page, with their goals. */
+/** The figures of the full report, with their goals. */
 final class Figures {
     static final List<Figure> MAIN = List.of(
             Figure.timeRatio(

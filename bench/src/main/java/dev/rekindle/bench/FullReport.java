@@ -10,26 +10,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Renders results as Markdown.
+ * Renders all results for developers, with goals, profiles and the times of each command.
  *
  * @param reasons explains missed goals, by their IDs
  */
 record FullReport(Map<Part, Results> results, Properties reasons) {
     private static final double MIN_THREAD_SECONDS = 0.05;
     private static final String METHOD = """
-        - Times are of whole processes: the packaged command line, and the init container in a chroot of its image. The other tools are those of etcd 3.6.
-        - The sides alternate, each on an empty directory after a `sync`. A ratio is the median of the rounds' ratios. Peak memory is the maximum, and includes mapped file pages.
-        - The input is in the page cache, unless the figure says cold. Snapshots have Kubernetes-like rows.
-        - MinIO and etcd share the cores and the disk with the measured process. S3 means TLS. `s3cp` is AWS's transfer manager for Go, with 8 parts of 16 MiB at once. A download includes its `sync`.
-        - A figure with several steps is their sum within a round. The stock tools are `s3cp get`, `sync`, `etcdutl` and `etcd`. The local and plain HTTP figures share those runs of `etcdutl`, and the runs of `etcd`.
-        - Parts may come from different runs, between which a virtual machine's speed can differ twofold. Compare seconds only within a part.
-        - The memory goal holds up to 8 GB. Beyond that it grows by 24 bytes a page.
+        [Performance](../../docs/performance.md#method) has the method. These notes add to it:
 
-        `hack/bench --only PART` repeats a part. [bench](../bench/README.md) has the other options. The controller's figures are in [its README](../controller/README.md#load).
+        - `s3cp` is AWS's transfer manager for Go, with 8 parts of 16 MiB at once. A download includes its `sync`.
+        - A figure with several steps is their sum within a round. The stock tools are `s3cp get`, `sync`, `etcdutl` and `etcd`. The local and plain HTTP figures share those runs of `etcdutl`, and the runs of `etcd`.
+        - The earlier build is the program that `--before` names.
         """;
 
     String render() {
-        return "# Performance\n\n`hack/bench` writes this page. Ratios are Rekindle / the other side, so smaller is better. Missed goals are bold.\n\n"
+        return "# All results\n\n`hack/bench` writes this page. Ratios are Rekindle / the other side, so smaller is better. Missed goals are bold.\n\n"
                 + "Machine: "
                 + results.values().stream().map(Results::machine).distinct().collect(Collectors.joining("; ")) + ".\n"
                 + section("Restore and backup", bothSizes(Figures.MAIN, ", one pair"))
@@ -45,8 +41,7 @@ record FullReport(Map<Part, Results> results, Properties reasons) {
     private String writes() {
         return Stream.of(Part.WRITES, Part.LARGE_WRITES).noneMatch(results::containsKey)
                 ? ""
-                : "Three members share the cores and the disk with the backup. Each gets a put every 20 ms. Rekindle flushes its file as it grows and etcdctl at the end, so etcdctl's figure depends on the disk. The other backups on this page are of one member.\n\n"
-                        + bothSizes(Figures.WRITES, "");
+                : bothSizes(Figures.WRITES, "");
     }
 
     private String bothSizes(List<Figure> figures, String largeRemark) {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
 
-/** Writes the performance page from stored results, and prints it. */
+/** Writes the performance page from stored results, and the full report beside those. Prints the report. */
 public final class PageWriter {
     private PageWriter() {}
 
@@ -29,8 +29,9 @@ public final class PageWriter {
         try (var reader = Files.newBufferedReader(reasonsFile)) {
             reasons.load(reader);
         }
-        String page = new FullReport(results, reasons).render();
-        Files.writeString(out, page);
-        System.out.print(page);
+        String report = new FullReport(results, reasons).render();
+        Files.writeString(directory.resolve("README.md"), report);
+        Files.writeString(out, new PerformancePage(results).render());
+        System.out.print(report);
     }
 }
