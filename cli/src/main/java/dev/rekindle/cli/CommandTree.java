@@ -1,14 +1,14 @@
 package dev.rekindle.cli;
 
 import dev.rekindle.cli.archive.ArchiveCommand;
-import dev.rekindle.cli.terminal.CommandGroup;
-import dev.rekindle.cli.terminal.OutputOptions;
-import dev.rekindle.cli.terminal.PathConverter;
-import dev.rekindle.cli.terminal.ToolVersion;
 import dev.rekindle.cli.drill.DrillCommand;
 import dev.rekindle.cli.keep.KeepCommand;
 import dev.rekindle.cli.snapshot.SnapshotCommand;
 import dev.rekindle.cli.store.StoreCommands;
+import dev.rekindle.cli.terminal.CommandGroup;
+import dev.rekindle.cli.terminal.OutputOptions;
+import dev.rekindle.cli.terminal.PathConverter;
+import dev.rekindle.cli.terminal.ToolVersion;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;

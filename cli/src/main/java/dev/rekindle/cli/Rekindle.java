@@ -1,17 +1,17 @@
 package dev.rekindle.cli;
 
+import dev.rekindle.cli.failure.CommandFailedException;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.cli.failure.UsageErrors;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.OutputClosedException;
 import dev.rekindle.cli.terminal.OutputOptions;
 import dev.rekindle.cli.terminal.Streams;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
-import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.cli.failure.ErrorReports;
-import dev.rekindle.cli.failure.UsageErrors;
-import dev.rekindle.localize.ProcessExit;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.localize.ProcessExit;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.Writer;

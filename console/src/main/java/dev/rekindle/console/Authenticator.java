@@ -1,5 +1,6 @@
 package dev.rekindle.console;
 
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.console.http.Origins;
 import dev.rekindle.console.http.Request;
 import dev.rekindle.console.http.Response;
@@ -10,7 +11,6 @@ import dev.rekindle.console.page.Site;
 import dev.rekindle.console.session.Session;
 import dev.rekindle.console.session.Sessions;
 import dev.rekindle.console.session.SignIn;
-import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,5 +1,6 @@
 package dev.rekindle.console;
 
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.console.http.Origins;
 import dev.rekindle.console.http.WebServer;
 import dev.rekindle.console.page.Site;
@@ -7,7 +8,6 @@ import dev.rekindle.console.session.Sessions;
 import dev.rekindle.console.session.SignIn;
 import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.terminal.Text;
-import dev.rekindle.common.process.ExitCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -1,7 +1,6 @@
 package dev.rekindle.console;
 
 import dev.rekindle.common.text.ShellWord;
-
 import dev.rekindle.console.http.Origins;
 import dev.rekindle.console.http.WebServer;
 import dev.rekindle.console.page.Site;
@@ -9,10 +8,10 @@ import dev.rekindle.console.session.Identity;
 import dev.rekindle.console.session.Sessions;
 import dev.rekindle.console.session.SignIn;
 import dev.rekindle.kubectl.cluster.Cluster;
+import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.terminal.Console;
 import dev.rekindle.kubectl.terminal.Invocation;
 import dev.rekindle.kubectl.terminal.Text;
-import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.web.WebConsole;
 import java.io.IOException;
 import java.net.BindException;

@@ -1,7 +1,6 @@
 package dev.rekindle.controller;
 
 import dev.rekindle.common.process.ExitCode;
-
 import dev.rekindle.localize.RestoreLocalize;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.testing.ClusterPlan;
@@ -59,7 +58,11 @@ public record LocalizeRun(Path work, ClusterPlan plan) {
                         "--enable-native-access=ALL-UNNAMED",
                         "-Xmx96m",
                         "-cp",
-                        home(RestoreLocalize.class) + File.pathSeparator + home(ExitCode.class) + File.pathSeparator + home(SnapshotReport.class),
+                        home(RestoreLocalize.class)
+                                + File.pathSeparator
+                                + home(ExitCode.class)
+                                + File.pathSeparator
+                                + home(SnapshotReport.class),
                         RestoreLocalize.class.getName()))
                 .with(options)
                 .with(List.of(

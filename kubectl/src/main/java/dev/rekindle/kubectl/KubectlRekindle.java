@@ -1,12 +1,12 @@
 package dev.rekindle.kubectl;
 
+import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.terminal.GlobalOptions;
 import dev.rekindle.kubectl.terminal.Invocation;
 import dev.rekindle.kubectl.terminal.PluginVersion;
 import dev.rekindle.kubectl.terminal.Streams;
 import dev.rekindle.kubectl.terminal.Subcommand;
-import dev.rekindle.common.process.ExitCode;
-import dev.rekindle.kubectl.failure.PluginException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.util.List;

@@ -1,9 +1,6 @@
 package dev.rekindle.kubectl;
 
 import dev.rekindle.kubectl.cluster.EtcdRef;
-import dev.rekindle.kubectl.terminal.DurationConverter;
-import dev.rekindle.kubectl.terminal.GlobalOptions;
-import dev.rekindle.kubectl.terminal.Subcommand;
 import dev.rekindle.kubectl.install.InstallCommand;
 import dev.rekindle.kubectl.install.UninstallCommand;
 import dev.rekindle.kubectl.operation.cli.BackupCommand;
@@ -16,6 +13,9 @@ import dev.rekindle.kubectl.operation.cli.WaitCommand;
 import dev.rekindle.kubectl.status.DestinationsCommand;
 import dev.rekindle.kubectl.status.ListCommand;
 import dev.rekindle.kubectl.status.StatusCommand;
+import dev.rekindle.kubectl.terminal.DurationConverter;
+import dev.rekindle.kubectl.terminal.GlobalOptions;
+import dev.rekindle.kubectl.terminal.Subcommand;
 import dev.rekindle.kubectl.web.ConsoleCommand;
 import java.time.Duration;
 import java.util.List;

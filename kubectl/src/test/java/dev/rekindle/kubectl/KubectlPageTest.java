@@ -3,8 +3,8 @@ package dev.rekindle.kubectl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.kubectl.terminal.GlobalOptions;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.kubectl.terminal.GlobalOptions;
 import dev.rekindle.kubectl.view.EtcdState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,7 +95,9 @@ class KubectlPageTest {
                 |---|---|
                 %s""".formatted(
                         output("--help"),
-                        Stream.of(ExitCode.values()).filter(code -> code != ExitCode.DONE).map(code -> row(code.status(), meaning(code)))
+                        Stream.of(ExitCode.values())
+                                .filter(code -> code != ExitCode.DONE)
+                                .map(code -> row(code.status(), meaning(code)))
                                 .collect(Collectors.joining()),
                         Stream.of(EtcdState.values())
                                 .map(state -> row(state, state.meaning()))
@@ -117,12 +119,14 @@ class KubectlPageTest {
         return "| " + key + " | " + meaning + " |\n";
     }
 
-
-private static String meaning(ExitCode code) { return switch (code) {
-case DONE -> "Done.";
-case ENVIRONMENT -> "The network, login or permissions failed, or time ran out. A retry may succeed.";
-case SNAPSHOT -> "The backup is invalid. A retry never helps.";
-case TARGET -> "The state of the cluster needs your decision, or Rekindle is not installed.";
-case USAGE -> "The request is invalid: a flag, a name, the context or the kubeconfig.";
-case INTERRUPTED -> "You pressed Ctrl-C. Work in the cluster continues."; }; }
+    private static String meaning(ExitCode code) {
+        return switch (code) {
+            case DONE -> "Done.";
+            case ENVIRONMENT -> "The network, login or permissions failed, or time ran out. A retry may succeed.";
+            case SNAPSHOT -> "The backup is invalid. A retry never helps.";
+            case TARGET -> "The state of the cluster needs your decision, or Rekindle is not installed.";
+            case USAGE -> "The request is invalid: a flag, a name, the context or the kubeconfig.";
+            case INTERRUPTED -> "You pressed Ctrl-C. Work in the cluster continues.";
+        };
+    }
 }

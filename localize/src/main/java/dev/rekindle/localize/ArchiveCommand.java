@@ -2,14 +2,13 @@ package dev.rekindle.localize;
 
 import dev.rekindle.localize.datadir.DataDirectoryState;
 import dev.rekindle.localize.datadir.RestorePaths;
-import dev.rekindle.localize.request.RestoreRequest;
 import dev.rekindle.localize.datadir.WorkDirectory;
-
 import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.disk.DiskEntry;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.TargetRefusedException;
 import dev.rekindle.localize.failure.UsageException;
+import dev.rekindle.localize.request.RestoreRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,13 +1,12 @@
 package dev.rekindle.localize;
 
 import dev.rekindle.localize.datadir.OwnerRules;
-import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.datadir.RestorePaths;
 import dev.rekindle.localize.datadir.WorkDirectory;
-
 import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.disk.DiskEntry;
 import dev.rekindle.localize.failure.UsageException;
+import dev.rekindle.localize.request.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,14 +1,9 @@
 package dev.rekindle.localize;
 
 import dev.rekindle.common.ticket.OutputLine;
-import dev.rekindle.common.ticket.OutputLine.TextField;
 import dev.rekindle.common.ticket.OutputLine.NumberField;
-
-
+import dev.rekindle.common.ticket.OutputLine.TextField;
 import dev.rekindle.localize.request.Progress;
-
-import dev.rekindle.common.json.JsonObject;
-import dev.rekindle.common.json.JsonWriter;
 import java.io.PrintStream;
 import java.util.OptionalLong;
 

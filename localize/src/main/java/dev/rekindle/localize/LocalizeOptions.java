@@ -1,10 +1,9 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.request.ExistingData;
 import dev.rekindle.localize.request.Ownership;
 import dev.rekindle.localize.request.Target;
-
-import dev.rekindle.localize.failure.UsageException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;

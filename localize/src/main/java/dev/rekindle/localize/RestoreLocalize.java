@@ -1,18 +1,7 @@
 package dev.rekindle.localize;
 
-import dev.rekindle.localize.request.Acceptance;
-import dev.rekindle.localize.request.Content;
-import dev.rekindle.localize.request.ExistingData;
 import dev.rekindle.localize.datadir.KeptData;
-import dev.rekindle.localize.request.MemberPlan;
-import dev.rekindle.localize.restore.Restore;
 import dev.rekindle.localize.datadir.RestorePaths;
-import dev.rekindle.localize.request.RestoreRequest;
-import dev.rekindle.localize.restore.RestoreResult;
-import dev.rekindle.localize.restore.Rollback;
-import dev.rekindle.localize.restore.RollbackResult;
-import dev.rekindle.localize.request.Target;
-
 import dev.rekindle.localize.decode.DecodedSource;
 import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.disk.Disk;
@@ -20,6 +9,16 @@ import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.failure.Failure;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.failure.UsageException;
+import dev.rekindle.localize.request.Acceptance;
+import dev.rekindle.localize.request.Content;
+import dev.rekindle.localize.request.ExistingData;
+import dev.rekindle.localize.request.MemberPlan;
+import dev.rekindle.localize.request.RestoreRequest;
+import dev.rekindle.localize.request.Target;
+import dev.rekindle.localize.restore.Restore;
+import dev.rekindle.localize.restore.RestoreResult;
+import dev.rekindle.localize.restore.Rollback;
+import dev.rekindle.localize.restore.RollbackResult;
 import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.TlsPreloader;

@@ -1,12 +1,11 @@
 package dev.rekindle.localize;
 
-import dev.rekindle.localize.request.Acceptance;
-import dev.rekindle.localize.request.ExpectationCheck;
-import dev.rekindle.localize.request.Progress;
-
 import dev.rekindle.localize.decode.DecodedSource;
 import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.failure.RestoreException;
+import dev.rekindle.localize.request.Acceptance;
+import dev.rekindle.localize.request.ExpectationCheck;
+import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.source.HttpLimits;
 import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SnapshotSource;

@@ -1,19 +1,13 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.common.ticket.OutputLine;
-import dev.rekindle.common.ticket.OutputLine.TextField;
 import dev.rekindle.common.ticket.OutputLine.NumberField;
-
+import dev.rekindle.common.ticket.OutputLine.TextField;
 import dev.rekindle.localize.datadir.KeptData;
+import dev.rekindle.localize.failure.Failure;
 import dev.rekindle.localize.restore.RestoreResult;
 import dev.rekindle.localize.restore.RollbackResult;
-
-import dev.rekindle.common.process.ExitCode;
-import dev.rekindle.localize.failure.Failure;
-import dev.rekindle.common.json.JsonArray;
-import dev.rekindle.common.json.JsonObject;
-import dev.rekindle.common.json.JsonValue;
-import dev.rekindle.common.json.JsonWriter;
 import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.Sizes;
 import dev.rekindle.snapshot.SnapshotReport;
@@ -70,7 +64,8 @@ record TerminationLine(ExitCode exitCode, String json) {
                         .put(TextField.ASIDE, aside.toString());
             case RollbackResult.Unchanged(Optional<Path> aside) -> {
                 line.put(TextField.REASON, "AlreadyDone")
-                        .put(TextField.MESSAGE,
+                        .put(
+                                TextField.MESSAGE,
                                 aside.isPresent()
                                         ? "this restore was already rolled back; nothing was changed"
                                         : "this restore did not change this member, so there is nothing to roll back");
@@ -84,7 +79,8 @@ record TerminationLine(ExitCode exitCode, String json) {
     static TerminationLine of(SnapshotTrial trial, LocalizeOptions options, long elapsedMillis) {
         OutputLine.Builder line = start(options.restore(), options.token())
                 .put(TextField.REASON, "Completed")
-                .put(TextField.MESSAGE,
+                .put(
+                        TextField.MESSAGE,
                         trial.whole()
                                 ? "the whole snapshot was read here and is valid; nothing was written"
                                 : "the snapshot can be read here and starts as expected; nothing was written")
@@ -94,8 +90,14 @@ record TerminationLine(ExitCode exitCode, String json) {
     }
 
     static TerminationLine of(VolumeTrial trial, LocalizeOptions options, long elapsedMillis) {
-        List<OutputLine.Kept> kept = trial.kept().stream().limit(MAX_KEPT_ENTRIES).map(one -> new OutputLine.Kept(String.valueOf(one.path().getFileName()), String.valueOf(one.path().getName(one.path().getNameCount() - 2)), one.bytes())).toList();
-OutputLine.Builder line = start(options.restore(), options.token())
+        List<OutputLine.Kept> kept = trial.kept().stream()
+                .limit(MAX_KEPT_ENTRIES)
+                .map(one -> new OutputLine.Kept(
+                        String.valueOf(one.path().getFileName()),
+                        String.valueOf(one.path().getName(one.path().getNameCount() - 2)),
+                        one.bytes()))
+                .toList();
+        OutputLine.Builder line = start(options.restore(), options.token())
                 .put(TextField.REASON, "Completed")
                 .put(TextField.MESSAGE, Sizes.available(trial.free()) + " are free on this volume; nothing was written")
                 .put(NumberField.FREE_BYTES, trial.free())
@@ -110,7 +112,9 @@ OutputLine.Builder line = start(options.restore(), options.token())
         boolean archived = finding == ArchiveCommand.Finding.ARCHIVED;
         return completed(
                 start(options.restore(), options.token())
-                        .put(TextField.MESSAGE, archived ? "the old data can be moved back" : "this restore has no data here")
+                        .put(
+                                TextField.MESSAGE,
+                                archived ? "the old data can be moved back" : "this restore has no data here")
                         .put(TextField.FINDING, archived ? "Archived" : "Unchanged"),
                 elapsedMillis);
     }
@@ -122,15 +126,21 @@ OutputLine.Builder line = start(options.restore(), options.token())
     }
 
     private static TerminationLine completed(OutputLine.Builder line, long elapsedMillis) {
-        line.put(TextField.REASON, "Completed").put(NumberField.EXIT_CODE, ExitCode.DONE.status()).put(NumberField.ELAPSED_MS, elapsedMillis);
+        line.put(TextField.REASON, "Completed")
+                .put(NumberField.EXIT_CODE, ExitCode.DONE.status())
+                .put(NumberField.ELAPSED_MS, elapsedMillis);
         return new TerminationLine(ExitCode.DONE, line.build().toString());
     }
 
     private static void setAside(OutputLine.Builder line, List<KeptData> kept) {
         if (!kept.isEmpty()) {
-            line.setAside(kept.stream().map(one -> new OutputLine.SetAside(one.path().toString(), one.bytes())).toList()); } }
+            line.setAside(kept.stream()
+                    .map(one -> new OutputLine.SetAside(one.path().toString(), one.bytes()))
+                    .toList());
+        }
+    }
 
-private static void restored(OutputLine.Builder line, RestoreResult.Restored restored) {
+    private static void restored(OutputLine.Builder line, RestoreResult.Restored restored) {
         SnapshotReport report = restored.report();
         line.put(TextField.REASON, "Restored")
                 .put(TextField.MESSAGE, restored.message())
@@ -144,9 +154,10 @@ private static void restored(OutputLine.Builder line, RestoreResult.Restored res
         restored.archived().ifPresent(path -> archived(line, path));
         Map<String, Long> millis = new TreeMap<>();
         restored.timings().forEach((step, duration) -> millis.put(step.name(), duration.toMillis()));
-        line.timings(millis); }
+        line.timings(millis);
+    }
 
-/** Adds values to verify the restored members against if there is no manifest. */
+    /** Adds values to verify the restored members against if there is no manifest. */
     private static void contents(OutputLine.Builder line, SnapshotReport report) {
         line.put(NumberField.TOTAL_KEYS, report.totalKeys());
         report.liveKeys().ifPresent(keys -> line.put(NumberField.LIVE_KEYS, keys));
@@ -157,9 +168,11 @@ private static void restored(OutputLine.Builder line, RestoreResult.Restored res
 
     /** Adds the HashKV that the restored members must return, with any revision bump applied. */
     private static void restoredHashKv(OutputLine.Builder line, HashKv hash) {
-        line.restoredHash(new OutputLine.RestoredHash("%08x".formatted(hash.hash()), hash.revision(), hash.compactRevision())); }
+        line.restoredHash(
+                new OutputLine.RestoredHash("%08x".formatted(hash.hash()), hash.revision(), hash.compactRevision()));
+    }
 
-private static void archived(OutputLine.Builder line, Path path) {
+    private static void archived(OutputLine.Builder line, Path path) {
         line.put(TextField.ARCHIVED, path.toString());
     }
 

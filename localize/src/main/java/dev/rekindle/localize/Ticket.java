@@ -1,18 +1,15 @@
 package dev.rekindle.localize;
 
 import dev.rekindle.common.ticket.TicketContent;
-
 import dev.rekindle.common.ticket.TicketFile;
-
-import dev.rekindle.localize.request.Acceptance;
-import dev.rekindle.localize.request.ExistingData;
-import dev.rekindle.localize.request.Expectations;
-
 import dev.rekindle.localize.decode.DecodedSource;
 import dev.rekindle.localize.decode.Encoding;
 import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.materialize.PasswordReset;
+import dev.rekindle.localize.request.Acceptance;
+import dev.rekindle.localize.request.ExistingData;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SnapshotSource;
@@ -78,8 +75,12 @@ public record Ticket(
     public static Ticket read(Path directory) throws UsageException {
         TicketFiles files = TicketFiles.read(directory);
         Expectations expectations;
-try { expectations = expectations(files); } catch (IllegalArgumentException e) { throw new UsageException("ticket " + directory + ": " + e.getMessage()); }
-OptionalLong bump = files.number(TicketFile.BUMP_REVISION);
+        try {
+            expectations = expectations(files);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException("ticket " + directory + ": " + e.getMessage());
+        }
+        OptionalLong bump = files.number(TicketFile.BUMP_REVISION);
         if (bump.isPresent() && bump.getAsLong() < 0) {
             throw files.invalid(TicketFile.BUMP_REVISION, "0 or a positive whole number");
         }
@@ -102,7 +103,8 @@ OptionalLong bump = files.number(TicketFile.BUMP_REVISION);
      *
      * @throws IllegalArgumentException if a value is invalid
      */
-    public static SnapshotSource sourceOf(TicketContent values, TicketRenewalSource renewal) { TicketFiles files = TicketFiles.of(values.files());
+    public static SnapshotSource sourceOf(TicketContent values, TicketRenewalSource renewal) {
+        TicketFiles files = TicketFiles.of(values.files());
         try {
             return decoded(files, source(files, renewal)).orElseThrow(() -> files.missing(TicketFile.URL));
         } catch (UsageException e) {
@@ -111,15 +113,29 @@ OptionalLong bump = files.number(TicketFile.BUMP_REVISION);
     }
 
     /**
- * Returns what a ticket's values promise about the snapshot.
- *
- * @throws IllegalArgumentException if a value is invalid
- */
-public static Expectations expectationsOf(TicketContent values) { try { return expectations(TicketFiles.of(values.files())); } catch (UsageException e) { throw new IllegalArgumentException(e.getMessage(), e); } }
+     * Returns what a ticket's values promise about the snapshot.
+     *
+     * @throws IllegalArgumentException if a value is invalid
+     */
+    public static Expectations expectationsOf(TicketContent values) {
+        try {
+            return expectations(TicketFiles.of(values.files()));
+        } catch (UsageException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
 
-private static Expectations expectations(TicketFiles files) throws UsageException { return new Expectations(files.number(TicketFile.SIZE), files.text(TicketFile.SHA256), files.number(TicketFile.REVISION), files.number(TicketFile.HASH_KV), files.number(TicketFile.COMPACT_REVISION), files.hex(TicketFile.CLUSTER_ID)); }
+    private static Expectations expectations(TicketFiles files) throws UsageException {
+        return new Expectations(
+                files.number(TicketFile.SIZE),
+                files.text(TicketFile.SHA256),
+                files.number(TicketFile.REVISION),
+                files.number(TicketFile.HASH_KV),
+                files.number(TicketFile.COMPACT_REVISION),
+                files.hex(TicketFile.CLUSTER_ID));
+    }
 
-/** Rereads only the URL and headers, because the expected values never change during a download. */
+    /** Rereads only the URL and headers, because the expected values never change during a download. */
     private static Optional<HttpSource> rereadSource(Path directory) {
         try {
             return source(TicketFiles.read(directory), TicketRenewalSource.NONE)
@@ -171,18 +187,31 @@ private static Expectations expectations(TicketFiles files) throws UsageExceptio
             throws UsageException {
         Optional<String> layers = files.text(TicketFile.ENCODING);
         if (layers.isEmpty()) {
-            files.rejectWithout(TicketFile.ENCODING.fileName(), TicketFile.STORED_SIZE, TicketFile.STORED_SHA256, TicketFile.DATA_KEY, TicketFile.ASSOCIATED_DATA);
+            files.rejectWithout(
+                    TicketFile.ENCODING.fileName(),
+                    TicketFile.STORED_SIZE,
+                    TicketFile.STORED_SHA256,
+                    TicketFile.DATA_KEY,
+                    TicketFile.ASSOCIATED_DATA);
             return stored;
         }
         if (layers.get().equals(TicketFile.PACKED)) {
-            files.rejectWithout(TicketFile.AES + " in encoding", TicketFile.DATA_KEY, TicketFile.ASSOCIATED_DATA, TicketFile.STORED_SIZE);
-            Optional<String> digest = files.text(TicketFile.STORED_SHA256).map(digits -> digits.toLowerCase(Locale.ROOT));
+            files.rejectWithout(
+                    TicketFile.AES + " in encoding",
+                    TicketFile.DATA_KEY,
+                    TicketFile.ASSOCIATED_DATA,
+                    TicketFile.STORED_SIZE);
+            Optional<String> digest =
+                    files.text(TicketFile.STORED_SHA256).map(digits -> digits.toLowerCase(Locale.ROOT));
             return stored.map(source -> new UnpackedSource(source, digest));
         }
-        boolean compressed = layers.get().equals(TicketFile.GZIP) || layers.get().equals(TicketFile.GZIP_THEN_AES);
+        boolean compressed =
+                layers.get().equals(TicketFile.GZIP) || layers.get().equals(TicketFile.GZIP_THEN_AES);
         boolean encrypted = layers.get().equals(TicketFile.AES) || layers.get().equals(TicketFile.GZIP_THEN_AES);
         if (!compressed && !encrypted) {
-            throw files.invalid(TicketFile.ENCODING, TicketFile.GZIP + ", or " + TicketFile.AES + ", or \"" + TicketFile.GZIP_THEN_AES + "\"");
+            throw files.invalid(
+                    TicketFile.ENCODING,
+                    TicketFile.GZIP + ", or " + TicketFile.AES + ", or \"" + TicketFile.GZIP_THEN_AES + "\"");
         }
         if (!encrypted) {
             files.rejectWithout(TicketFile.AES + " in encoding", TicketFile.DATA_KEY, TicketFile.ASSOCIATED_DATA);

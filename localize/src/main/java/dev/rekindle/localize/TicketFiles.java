@@ -1,7 +1,6 @@
 package dev.rekindle.localize;
 
 import dev.rekindle.common.ticket.TicketFile;
-
 import dev.rekindle.localize.failure.UsageException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +21,6 @@ final class TicketFiles {
     private static final int MAX_BYTES = 16 << 10;
     /** A bundle of CAs may be as large as the Secret. */
     private static final int MAX_CA_BYTES = 1 << 20;
-
 
     private final Path directory;
     private final Map<String, String> values;

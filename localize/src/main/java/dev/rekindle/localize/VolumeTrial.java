@@ -1,9 +1,8 @@
 package dev.rekindle.localize;
 
 import dev.rekindle.localize.datadir.KeptData;
-import dev.rekindle.localize.restore.MemberStaging;
-
 import dev.rekindle.localize.disk.Disk;
+import dev.rekindle.localize.restore.MemberStaging;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,16 +1,5 @@
 package dev.rekindle.localize;
 
-import dev.rekindle.localize.request.Acceptance;
-import dev.rekindle.localize.request.Content;
-import dev.rekindle.localize.request.ExistingData;
-import dev.rekindle.localize.request.MemberPlan;
-import dev.rekindle.localize.request.Ownership;
-import dev.rekindle.localize.request.Progress;
-import dev.rekindle.localize.restore.Restore;
-import dev.rekindle.localize.request.RestoreRequest;
-import dev.rekindle.localize.request.Target;
-import dev.rekindle.localize.restore.CrashScenario;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -18,6 +7,16 @@ import dev.rekindle.localize.decode.ReferenceEncoder;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.SnapshotRefusedException;
+import dev.rekindle.localize.request.Acceptance;
+import dev.rekindle.localize.request.Content;
+import dev.rekindle.localize.request.ExistingData;
+import dev.rekindle.localize.request.MemberPlan;
+import dev.rekindle.localize.request.Ownership;
+import dev.rekindle.localize.request.Progress;
+import dev.rekindle.localize.request.RestoreRequest;
+import dev.rekindle.localize.request.Target;
+import dev.rekindle.localize.restore.CrashScenario;
+import dev.rekindle.localize.restore.Restore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

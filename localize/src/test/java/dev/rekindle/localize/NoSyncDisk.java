@@ -1,10 +1,9 @@
 package dev.rekindle.localize;
 
-import dev.rekindle.localize.restore.CrashScenario;
-
 import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.disk.DiskFile;
 import dev.rekindle.localize.disk.PosixDisk;
+import dev.rekindle.localize.restore.CrashScenario;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

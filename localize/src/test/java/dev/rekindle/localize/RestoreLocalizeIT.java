@@ -1,14 +1,13 @@
 package dev.rekindle.localize;
 
-import dev.rekindle.localize.datadir.KeptData;
-import dev.rekindle.localize.datadir.OldData;
-import dev.rekindle.localize.restore.CrashScenario;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.common.json.JsonObject;
 import dev.rekindle.common.json.JsonReader;
+import dev.rekindle.localize.datadir.KeptData;
+import dev.rekindle.localize.datadir.OldData;
+import dev.rekindle.localize.disk.PosixDisk;
+import dev.rekindle.localize.restore.CrashScenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

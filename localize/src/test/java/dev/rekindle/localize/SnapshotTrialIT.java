@@ -3,9 +3,9 @@ package dev.rekindle.localize;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.rekindle.localize.decode.ReferenceEncoder;
 import dev.rekindle.common.json.JsonObject;
 import dev.rekindle.common.json.JsonReader;
+import dev.rekindle.localize.decode.ReferenceEncoder;
 import dev.rekindle.testing.EtcdProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

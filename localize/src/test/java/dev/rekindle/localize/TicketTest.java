@@ -1,9 +1,5 @@
 package dev.rekindle.localize;
 
-import dev.rekindle.localize.request.Acceptance;
-import dev.rekindle.localize.request.ExistingData;
-import dev.rekindle.localize.request.Expectations;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -11,6 +7,9 @@ import dev.rekindle.localize.decode.DecodedSource;
 import dev.rekindle.localize.decode.Encoding;
 import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.materialize.PasswordReset;
+import dev.rekindle.localize.request.Acceptance;
+import dev.rekindle.localize.request.ExistingData;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SourceProxy;

@@ -3,10 +3,10 @@ package dev.rekindle.localize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.common.json.JsonArray;
 import dev.rekindle.common.json.JsonObject;
 import dev.rekindle.common.json.JsonReader;
+import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.snapshot.Sizes;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;

@@ -1,7 +1,6 @@
 package dev.rekindle.timetable;
 
 import dev.rekindle.common.text.DurationParser;
-
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,5 @@
 package dev.rekindle.backup.copy;
 
-import dev.rekindle.backup.verify.DeepScan;
-
 import dev.rekindle.backup.BackupException;
 import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.ChunkBroadcaster;
@@ -16,6 +14,7 @@ import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.ManifestContent;
 import dev.rekindle.backup.manifest.SignatureCheck.BadSignature;
 import dev.rekindle.backup.manifest.StoredEncoding;
+import dev.rekindle.backup.verify.DeepScan;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.ObjectKey;

@@ -1,23 +1,19 @@
 package dev.rekindle.backup.encoding;
 
-import dev.rekindle.common.ticket.TicketContent;
-import dev.rekindle.common.ticket.TicketFile;
-
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.StoredEncoding;
+import dev.rekindle.common.ticket.TicketContent;
+import dev.rekindle.common.ticket.TicketFile;
 import dev.rekindle.objectstore.ReadTicket;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Entries of a {@code restore-localize} ticket. The operator and the command line both restore from them. */
 public final class TicketValues {
-    
 
     private TicketValues() {}
 
     /** Returns the object's URL and how to connect to it. The result is a secret. */
-public static TicketContent of(ReadTicket ticket) {
+    public static TicketContent of(ReadTicket ticket) {
         var values = new TicketContent();
         values.put(TicketFile.URL, ticket.url().toString());
         ticket.headers().forEach(values::putHeader);
@@ -62,12 +58,17 @@ public static TicketContent of(ReadTicket ticket) {
         return values;
     }
 
-
-/** Returns what a manifest promises about the snapshot, which a restore checks. */
-public static TicketContent expectations(Manifest manifest) {
-Manifest.Content content = manifest.snapshot();
-var values = new TicketContent().put(TicketFile.SIZE, manifest.plain().size()).put(TicketFile.SHA256, manifest.plain().sha256()).put(TicketFile.REVISION, content.hashedRevision());
-content.hashKv().ifPresent(hash -> values.put(TicketFile.HASH_KV, Long.parseLong(hash.hash(), 16)).put(TicketFile.COMPACT_REVISION, hash.compactRevision()));
-content.memberClusterId().ifPresent(id -> values.put(TicketFile.CLUSTER_ID, id));
-return values; }
+    /** Returns what a manifest promises about the snapshot, which a restore checks. */
+    public static TicketContent expectations(Manifest manifest) {
+        Manifest.Content content = manifest.snapshot();
+        var values = new TicketContent()
+                .put(TicketFile.SIZE, manifest.plain().size())
+                .put(TicketFile.SHA256, manifest.plain().sha256())
+                .put(TicketFile.REVISION, content.hashedRevision());
+        content.hashKv()
+                .ifPresent(hash -> values.put(TicketFile.HASH_KV, Long.parseLong(hash.hash(), 16))
+                        .put(TicketFile.COMPACT_REVISION, hash.compactRevision()));
+        content.memberClusterId().ifPresent(id -> values.put(TicketFile.CLUSTER_ID, id));
+        return values;
+    }
 }

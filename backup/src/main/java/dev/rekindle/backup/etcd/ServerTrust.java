@@ -1,12 +1,9 @@
 package dev.rekindle.backup.etcd;
 
 import dev.rekindle.common.tls.Trust;
-
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
@@ -16,7 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
@@ -52,7 +48,9 @@ final class ServerTrust extends X509ExtendedTrustManager {
 
     /** Trusts the given CAs, or the JDK's if empty. */
     static ServerTrust of(String host, Optional<List<X509Certificate>> authorities) throws GeneralSecurityException {
-        return Arrays.stream(authorities.map(Trust::only).orElse(Trust.PUBLIC_CAS).managers()).filter(X509ExtendedTrustManager.class::isInstance)
+        return Arrays.stream(
+                        authorities.map(Trust::only).orElse(Trust.PUBLIC_CAS).managers())
+                .filter(X509ExtendedTrustManager.class::isInstance)
                 .map(manager -> new ServerTrust((X509ExtendedTrustManager) manager, host))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("no X.509 trust manager is available"));

@@ -1,8 +1,8 @@
 package dev.rekindle.backup.etcd;
 
 import dev.rekindle.backup.etcd.EtcdException.Kind;
-import dev.rekindle.common.tls.PemCertificates;
 import dev.rekindle.common.text.UserInput;
+import dev.rekindle.common.tls.PemCertificates;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;

@@ -21,9 +21,9 @@ import java.util.Optional;
  */
 public final class DeepScan {
     /** Memory for the rows of HashKV, which is not computed in one pass for a snapshot with more. */
-public static final long ROW_BUDGET_BYTES = 32L << 20;
+    public static final long ROW_BUDGET_BYTES = 32L << 20;
 
-private static final int BUFFER_BYTES = 1 << 20;
+    private static final int BUFFER_BYTES = 1 << 20;
 
     private DeepScan() {}
 

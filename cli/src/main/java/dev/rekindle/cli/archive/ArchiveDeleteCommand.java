@@ -1,18 +1,18 @@
 package dev.rekindle.cli.archive;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.common.text.ByteSize;
+import dev.rekindle.cli.failure.CommandFailedException;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.failure.ErrorReports;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.TextOutput;
-import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.localize.datadir.KeptData;
 import dev.rekindle.localize.datadir.OldData;
 import dev.rekindle.localize.disk.PosixDisk;
-import dev.rekindle.common.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

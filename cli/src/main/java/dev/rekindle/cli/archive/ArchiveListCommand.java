@@ -1,14 +1,14 @@
 package dev.rekindle.cli.archive;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.common.text.ByteSize;
+import dev.rekindle.cli.failure.ErrorReports;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Table;
 import dev.rekindle.cli.terminal.Table.Column;
 import dev.rekindle.cli.terminal.TextOutput;
-import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.localize.datadir.KeptData;
 import dev.rekindle.localize.datadir.OldData;
 import dev.rekindle.localize.disk.PosixDisk;

@@ -1,9 +1,9 @@
 package dev.rekindle.cli.drill;
 
 import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.failure.Reason;
+import dev.rekindle.localize.request.Expectations;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,12 +1,7 @@
 package dev.rekindle.cli.drill;
 
-import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
-
 import dev.rekindle.backup.etcd.Login;
 import dev.rekindle.backup.manifest.ManifestJson;
-import dev.rekindle.cli.terminal.Console;
-import dev.rekindle.cli.terminal.Format;
-import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.CommandHints;
 import dev.rekindle.cli.failure.ErrorReport;
@@ -16,12 +11,16 @@ import dev.rekindle.cli.store.DecryptKeyOptions;
 import dev.rekindle.cli.store.OtherToolOptions;
 import dev.rekindle.cli.store.StoreArgument;
 import dev.rekindle.cli.store.TrustOptions;
-import dev.rekindle.localize.request.Expectations;
-import dev.rekindle.localize.decode.UnpackedSource;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.Format;
+import dev.rekindle.cli.terminal.Subcommand;
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.common.text.UserInput;
+import dev.rekindle.localize.decode.UnpackedSource;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.SnapshotSource;
-import dev.rekindle.common.text.UserInput;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.snapshot.packed.FileKind;
 import java.io.File;

@@ -1,13 +1,13 @@
 package dev.rekindle.cli.drill;
 
 import dev.rekindle.backup.BackupKeys;
-import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.RestoreSource;
 import dev.rekindle.cli.store.BackupFinder;
 import dev.rekindle.cli.store.StoreArgument;
 import dev.rekindle.cli.store.TicketSource;
+import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;

@@ -1,12 +1,12 @@
 package dev.rekindle.cli.drill;
 
 import dev.rekindle.backup.encoding.DataKey;
-import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.snapshot.RestoreSource;
 import dev.rekindle.cli.store.BackupFinder;
 import dev.rekindle.cli.store.DecryptKeyOptions;
 import dev.rekindle.cli.store.TicketSource;
 import dev.rekindle.cli.store.TrustOptions;
+import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.snapshot.SnapshotReport;

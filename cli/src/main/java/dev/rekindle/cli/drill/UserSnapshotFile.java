@@ -1,7 +1,7 @@
 package dev.rekindle.cli.drill;
 
-import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.failure.RestoreException;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.SnapshotStream;
 import dev.rekindle.snapshot.ScanOptions;

@@ -1,20 +1,19 @@
 package dev.rekindle.cli.keep;
 
-import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
-
 import dev.rekindle.backup.retention.RetentionPolicy;
-import dev.rekindle.timetable.Timetable;
-import dev.rekindle.cli.terminal.Console;
-import dev.rekindle.cli.terminal.SizeConverter;
-import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.EtcdOptions;
 import dev.rekindle.cli.store.BackupOptionsMixin;
 import dev.rekindle.cli.store.RetentionOptions;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.SizeConverter;
+import dev.rekindle.cli.terminal.Subcommand;
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.timetable.Timetable;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;

@@ -1,11 +1,10 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.common.text.ShellWord;
-
 import dev.rekindle.localize.datadir.MemberFiles;
-import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.TargetRefusedException;
+import dev.rekindle.localize.request.Target;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,8 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.common.text.ShellWord;
-
 import static java.util.stream.Collectors.joining;
 
+import dev.rekindle.common.text.ShellWord;
 import dev.rekindle.localize.datadir.MemberFiles;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.TargetRefusedException;

@@ -1,8 +1,8 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.common.text.UserInput;
 import java.io.IOException;
 import java.io.InputStream;

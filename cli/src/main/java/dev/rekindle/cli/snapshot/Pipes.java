@@ -1,9 +1,9 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.cli.terminal.Console;
-import dev.rekindle.cli.terminal.Streams;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.Streams;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.SnapshotStream;
 import java.io.IOException;

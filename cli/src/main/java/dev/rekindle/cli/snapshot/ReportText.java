@@ -1,9 +1,9 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.cli.terminal.KeyValueList;
 import dev.rekindle.cli.terminal.Printable;
 import dev.rekindle.cli.terminal.TextOutput;
+import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.snapshot.Alarm;
 import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.KeyCounts;

@@ -1,19 +1,18 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.common.text.ShellWord;
-
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Elapsed;
 import dev.rekindle.cli.terminal.KeyValueList;
 import dev.rekindle.cli.terminal.TextOutput;
-import dev.rekindle.localize.request.Progress.Step;
-import dev.rekindle.localize.restore.RestoreResult;
-import dev.rekindle.localize.restore.RestoreResult.Restored;
-import dev.rekindle.localize.request.Target;
+import dev.rekindle.common.text.ByteSize;
+import dev.rekindle.common.text.ShellWord;
 import dev.rekindle.localize.identity.ClusterIdentity;
 import dev.rekindle.localize.identity.PeerUrl;
+import dev.rekindle.localize.request.Progress.Step;
+import dev.rekindle.localize.request.Target;
+import dev.rekindle.localize.restore.RestoreResult;
+import dev.rekindle.localize.restore.RestoreResult.Restored;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.common.text.ShellWord;
-
 import dev.rekindle.snapshot.EtcdFlags;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;

@@ -1,17 +1,15 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.backup.encoding.TicketValues;
-
-import dev.rekindle.localize.Ticket;
-
 import dev.rekindle.backup.manifest.Manifest;
-import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.localize.request.Expectations;
-import dev.rekindle.localize.decode.UnpackedSource;
+import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.localize.Ticket;
+import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.failure.UsageException;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SnapshotSource;
@@ -21,8 +19,6 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 
 /** Creates the source and expectations of a restore. */
 public final class RestoreSource {
@@ -59,7 +55,7 @@ public final class RestoreSource {
      */
     public static Expectations expectations(Manifest manifest) throws CommandFailedException {
         Manifest.Content content = manifest.snapshot();
-        
+
         if (!content.isHashConsistent()) {
             throw new ErrorReport(
                             ExitCode.SNAPSHOT,
@@ -70,5 +66,6 @@ public final class RestoreSource {
                             "the manifest was modified; restore from another backup and find out who changed it")
                     .asException();
         }
-return Ticket.expectationsOf(TicketValues.expectations(manifest)); }
+        return Ticket.expectationsOf(TicketValues.expectations(manifest));
+    }
 }

@@ -1,9 +1,8 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.backup.verify.DeepScan;
-
-import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.SnapshotStream;

@@ -1,11 +1,11 @@
 package dev.rekindle.cli.snapshot;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.rekindle.cli.snapshot.RowOutput.RowDetail;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.TextOutput;
-import dev.rekindle.cli.snapshot.RowOutput.RowDetail;
 import dev.rekindle.snapshot.Row;
 import dev.rekindle.snapshot.SnapshotDiff;
 import dev.rekindle.snapshot.SnapshotDiff.Changed;

@@ -1,13 +1,13 @@
 package dev.rekindle.cli.snapshot;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.rekindle.cli.snapshot.RowOutput.RowDetail;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Table;
 import dev.rekindle.cli.terminal.Table.Column;
 import dev.rekindle.cli.terminal.TextOutput;
-import dev.rekindle.cli.snapshot.RowOutput.RowDetail;
 import dev.rekindle.snapshot.Row;
 import java.io.IOException;
 import java.nio.file.Path;

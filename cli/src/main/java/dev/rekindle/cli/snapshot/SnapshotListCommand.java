@@ -1,8 +1,8 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.common.text.ShellWord;
-
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.snapshot.RowOutput.RowDetail;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Format;
@@ -10,8 +10,7 @@ import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Table;
 import dev.rekindle.cli.terminal.Table.Column;
 import dev.rekindle.cli.terminal.TextOutput;
-import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.cli.snapshot.RowOutput.RowDetail;
+import dev.rekindle.common.text.ShellWord;
 import dev.rekindle.snapshot.Row;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.cli.terminal.Console;
-import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.objectstore.url.StoreUrl;

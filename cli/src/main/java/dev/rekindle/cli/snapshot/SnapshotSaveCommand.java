@@ -1,7 +1,5 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
-
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.BackupOptions;
 import dev.rekindle.backup.BackupOptions.Comparison;
@@ -13,15 +11,16 @@ import dev.rekindle.backup.etcd.StreamLimits;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.bbolt.SnapshotCorruptException;
-import dev.rekindle.cli.terminal.CommandOutput;
-import dev.rekindle.cli.terminal.Console;
-import dev.rekindle.cli.terminal.Subcommand;
-import dev.rekindle.cli.terminal.TextOutput;
-import dev.rekindle.cli.terminal.ToolVersion;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.CommandHints;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.cli.terminal.CommandOutput;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.Subcommand;
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
+import dev.rekindle.cli.terminal.TextOutput;
+import dev.rekindle.cli.terminal.ToolVersion;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.ObjectKey;
 import java.io.IOException;

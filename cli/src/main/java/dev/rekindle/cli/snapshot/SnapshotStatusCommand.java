@@ -1,7 +1,6 @@
 package dev.rekindle.cli.snapshot;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.OutputOptions.Detail;
@@ -9,6 +8,7 @@ import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Table;
 import dev.rekindle.cli.terminal.Table.Column;
 import dev.rekindle.cli.terminal.TextOutput;
+import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.snapshot.KeyCounts;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.TrailerPolicy;

@@ -1,6 +1,9 @@
 package dev.rekindle.cli.snapshot;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.rekindle.cli.failure.CommandFailedException;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.snapshot.SnapshotVerification.PassedCheck;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.OutputOptions.Detail;
@@ -8,9 +11,6 @@ import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Table;
 import dev.rekindle.cli.terminal.Table.Column;
 import dev.rekindle.cli.terminal.TextOutput;
-import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.cli.snapshot.SnapshotVerification.PassedCheck;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.TrailerPolicy;
 import java.io.IOException;

@@ -1,7 +1,5 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
-
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.copy.BackupCopy;
@@ -12,14 +10,15 @@ import dev.rekindle.backup.copy.CopySignature;
 import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.backup.manifest.ManifestVerifier;
 import dev.rekindle.bbolt.SnapshotCorruptException;
-import dev.rekindle.common.text.ByteSize;
-import dev.rekindle.cli.terminal.CommandOutput;
-import dev.rekindle.cli.terminal.Console;
-import dev.rekindle.cli.terminal.Subcommand;
-import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.cli.terminal.CommandOutput;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.Subcommand;
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
+import dev.rekindle.cli.terminal.TextOutput;
+import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;

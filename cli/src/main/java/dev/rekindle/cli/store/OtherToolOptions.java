@@ -2,10 +2,10 @@ package dev.rekindle.cli.store;
 
 import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.catalogue.DruidDeltas;
-import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.IncrementsOption;
+import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.objectstore.ObjectKey;

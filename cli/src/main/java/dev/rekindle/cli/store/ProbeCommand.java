@@ -1,15 +1,14 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
-
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.cli.terminal.Table;
 import dev.rekindle.cli.terminal.Table.Column;
 import dev.rekindle.cli.terminal.TextOutput;
-import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;

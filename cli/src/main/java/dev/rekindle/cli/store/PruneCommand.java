@@ -1,7 +1,5 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
-
 import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.retention.Candidates;
@@ -13,11 +11,12 @@ import dev.rekindle.backup.retention.PruneReport;
 import dev.rekindle.backup.retention.PruneReport.Pruned;
 import dev.rekindle.backup.retention.RetentionPlan;
 import dev.rekindle.backup.retention.RetentionPolicy;
-import dev.rekindle.cli.terminal.Console;
-import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.Subcommand;
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;

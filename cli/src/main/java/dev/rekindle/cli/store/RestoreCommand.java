@@ -2,12 +2,12 @@ package dev.rekindle.cli.store;
 
 import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.backup.manifest.ManifestVerifier;
-import dev.rekindle.cli.terminal.Console;
-import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.RestoreFlags;
 import dev.rekindle.cli.snapshot.RestoreSource;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.TlsPreloader;

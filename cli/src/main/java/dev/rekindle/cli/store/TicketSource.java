@@ -1,10 +1,9 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.common.ticket.TicketContent;
-
 import dev.rekindle.backup.encoding.DataKey;
 import dev.rekindle.backup.encoding.TicketValues;
 import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.common.ticket.TicketContent;
 import dev.rekindle.localize.Ticket;
 import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SnapshotSource;
@@ -17,9 +16,7 @@ import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.url.StoreUrl;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Reads a stored backup for a restore, using parallel range requests and a ticket for one object version. */
 public final class TicketSource {

@@ -1,7 +1,5 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.backup.verify.DeepScan;
-
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.Catalogue;
@@ -10,16 +8,17 @@ import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.encoding.DataKey;
 import dev.rekindle.backup.encoding.EncodingException;
 import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.backup.verify.DeepScan;
 import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.cli.store.BackupVerdict.Validity;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Table;
 import dev.rekindle.cli.terminal.Table.Column;
 import dev.rekindle.cli.terminal.TextOutput;
-import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.cli.failure.ErrorReports;
-import dev.rekindle.cli.store.BackupVerdict.Validity;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;

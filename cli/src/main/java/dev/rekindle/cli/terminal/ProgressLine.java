@@ -1,8 +1,7 @@
 package dev.rekindle.cli.terminal;
 
-import dev.rekindle.common.text.ByteSize;
-
 import dev.rekindle.cli.terminal.ProgressBar.ProgressStyle;
+import dev.rekindle.common.text.ByteSize;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -3,10 +3,10 @@ package dev.rekindle.cli.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.OutputOptions;
 import dev.rekindle.cli.terminal.Streams;
-import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.objectstore.url.StoreUrl;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

@@ -2,8 +2,8 @@ package dev.rekindle.cli.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;

@@ -2,8 +2,8 @@ package dev.rekindle.cli.keep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.timetable.Timetable;
 import dev.rekindle.cli.keep.BackupLoop.StaggeredSchedule;
+import dev.rekindle.timetable.Timetable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

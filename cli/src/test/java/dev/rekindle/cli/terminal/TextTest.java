@@ -1,10 +1,9 @@
 package dev.rekindle.cli.terminal;
 
-import dev.rekindle.common.text.ByteSize;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.cli.terminal.Table.Column;
+import dev.rekindle.common.text.ByteSize;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.rekindle.common.posix;
 
-
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
@@ -16,11 +15,8 @@ import java.lang.invoke.VarHandle;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
@@ -57,21 +53,28 @@ public final class Renameat2 {
     private Renameat2() {}
 
     /**
- * Renames, and returns false if that is unsupported.
- *
- * @throws FileAlreadyExistsException if the new name exists
- */
-public static boolean noReplace(Path from, Path to) throws IOException { return rename(from, to, RENAME_NOREPLACE); }
+     * Renames, and returns false if that is unsupported.
+     *
+     * @throws FileAlreadyExistsException if the new name exists
+     */
+    public static boolean noReplace(Path from, Path to) throws IOException {
+        return rename(from, to, RENAME_NOREPLACE);
+    }
 
-/** Swaps two names, and returns false if that is unsupported. */
-public static boolean exchange(Path one, Path other) throws IOException { return rename(one, other, RENAME_EXCHANGE); }
+    /** Swaps two names, and returns false if that is unsupported. */
+    public static boolean exchange(Path one, Path other) throws IOException {
+        return rename(one, other, RENAME_EXCHANGE);
+    }
 
-private static boolean rename(Path from, Path to, int flags) throws IOException {
-int errno = call(from, to, flags);
-if (errno != 0 && !unsupported(errno)) { throw failure(errno, from, to); }
-return errno == 0; }
+    private static boolean rename(Path from, Path to, int flags) throws IOException {
+        int errno = call(from, to, flags);
+        if (errno != 0 && !unsupported(errno)) {
+            throw failure(errno, from, to);
+        }
+        return errno == 0;
+    }
 
-private static boolean unsupported(int errno) {
+    private static boolean unsupported(int errno) {
         return errno == ENOSYS || errno == EINVAL || errno == EOPNOTSUPP;
     }
 

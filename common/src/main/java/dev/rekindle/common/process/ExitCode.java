@@ -12,8 +12,8 @@ public enum ExitCode {
     TARGET(30),
     /** The request is invalid. */
     USAGE(40),
-/** The user pressed Ctrl-C. */
-INTERRUPTED(130);
+    /** The user pressed Ctrl-C. */
+    INTERRUPTED(130);
 
     private final int status;
 

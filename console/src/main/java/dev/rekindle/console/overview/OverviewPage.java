@@ -1,6 +1,5 @@
 package dev.rekindle.console.overview;
 
-import dev.rekindle.timetable.Timetable;
 import dev.rekindle.console.http.Response;
 import dev.rekindle.console.page.Display;
 import dev.rekindle.console.page.Links;
@@ -11,6 +10,7 @@ import dev.rekindle.kubectl.view.BackupSummary;
 import dev.rekindle.kubectl.view.ClusterStatus;
 import dev.rekindle.kubectl.view.EtcdState;
 import dev.rekindle.kubectl.view.Scope;
+import dev.rekindle.timetable.Timetable;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.rekindle.console.page;
 
-import dev.rekindle.console.http.Response;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.console.http.Response;
 import dev.rekindle.kubectl.failure.PluginException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;

@@ -1,15 +1,13 @@
 package dev.rekindle.console.page;
 
-import dev.rekindle.common.text.ByteSize;
-
 import dev.rekindle.api.Reason;
+import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.view.Resource;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -17,8 +15,8 @@ import java.util.Optional;
 public final class Display {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
-    
-private Display() {}
+
+    private Display() {}
 
     public static String time(Instant time) {
         return TIME.format(time);
@@ -41,9 +39,10 @@ private Display() {}
     }
 
     public static String size(long bytes) {
-        return ByteSize.of(bytes); }
+        return ByteSize.of(bytes);
+    }
 
-/** Ends a message with a full stop. It capitalizes only a leading common word, because names are case-sensitive. */
+    /** Ends a message with a full stop. It capitalizes only a leading common word, because names are case-sensitive. */
     public static String sentence(String message) {
         String text = message.matches("(?s)(the|there|this|it|its|no|nothing|only|a|an|all|type|choose|cannot) .*")
                 ? Character.toUpperCase(message.charAt(0)) + message.substring(1)

@@ -2,6 +2,7 @@ package dev.rekindle.console.restore;
 
 import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.console.activity.Action;
 import dev.rekindle.console.activity.Journal;
 import dev.rekindle.console.http.Response;
@@ -9,7 +10,6 @@ import dev.rekindle.console.page.Confirmation;
 import dev.rekindle.console.page.Links;
 import dev.rekindle.console.page.Problem;
 import dev.rekindle.console.page.Visit;
-import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.Deletion;
 import dev.rekindle.kubectl.operation.NamespaceClient;

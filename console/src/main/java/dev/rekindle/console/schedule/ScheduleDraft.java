@@ -2,7 +2,6 @@ package dev.rekindle.console.schedule;
 
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.Retention;
-import dev.rekindle.timetable.Timetable;
 import dev.rekindle.console.backup.BackupDefaults;
 import dev.rekindle.console.http.Request;
 import dev.rekindle.console.page.Display;
@@ -11,6 +10,7 @@ import dev.rekindle.kubectl.cluster.EtcdRef;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.BackupRequest;
 import dev.rekindle.kubectl.operation.Schedules;
+import dev.rekindle.timetable.Timetable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;

@@ -2,8 +2,8 @@ package dev.rekindle.console.session;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.failure.PluginException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;

@@ -1,7 +1,5 @@
 package dev.rekindle.controller.admission;
 
-import dev.rekindle.controller.kube.StatusWriter;
-
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.ConditionStatus;
 import dev.rekindle.api.Reason;
@@ -9,6 +7,7 @@ import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
 import dev.rekindle.controller.destination.EtcdBackupDestinationStatusBuilder;
 import dev.rekindle.controller.kube.InformerCaches.InformerCache;
+import dev.rekindle.controller.kube.StatusWriter;
 import dev.rekindle.controller.status.Conditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -78,7 +77,12 @@ public final class AdmissionMonitor implements AutoCloseable {
                             old.conditions().stream().filter(one -> !one.type().equals(Condition.POLICIES_ENFORCED)),
                             Stream.of(condition(live, defects)))
                     .toList();
-            StatusWriter.once(client, live, EtcdBackupDestinationStatusBuilder.builder(old).conditions(conditions).build());
+            StatusWriter.once(
+                    client,
+                    live,
+                    EtcdBackupDestinationStatusBuilder.builder(old)
+                            .conditions(conditions)
+                            .build());
         } catch (KubernetesClientException e) {
             LOG.debug(
                     "destination {} gets its condition at the next check: {}",

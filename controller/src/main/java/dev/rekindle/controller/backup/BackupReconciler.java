@@ -1,10 +1,9 @@
 package dev.rekindle.controller.backup;
 
-import dev.rekindle.common.names.MetadataKeys;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.Execution;
+import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.controller.backup.BackupExecutor.Task;
 import dev.rekindle.controller.backup.BackupStatuses.BackupId;
 import dev.rekindle.controller.destination.Destinations;

@@ -1,11 +1,9 @@
 package dev.rekindle.controller.backup;
 
-import dev.rekindle.controller.kube.StatusWriter;
-
-import dev.rekindle.common.names.MetadataKeys;
-
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
+import dev.rekindle.common.names.MetadataKeys;
+import dev.rekindle.controller.kube.StatusWriter;
 import dev.rekindle.controller.status.Conditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -76,7 +74,8 @@ final class BackupStatuses {
      * @return the updated object; empty if it was deleted
      */
     Optional<EtcdBackup> write(BackupId id, UnaryOperator<EtcdBackup> change) {
-return StatusWriter.retrying(client, () -> live(id), change); }
+        return StatusWriter.retrying(client, () -> live(id), change);
+    }
 
     /**
      * Claims work by a status update. The resourceVersion ensures that only one controller succeeds.

@@ -1,13 +1,12 @@
 package dev.rekindle.controller.destination;
 
-import dev.rekindle.controller.kube.StatusWriter;
-
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.ConditionStatus;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
 import dev.rekindle.api.schema.DurationText;
+import dev.rekindle.controller.kube.StatusWriter;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import dev.rekindle.controller.status.RecordedTime;
@@ -90,7 +89,10 @@ public final class DestinationReconciler implements Reconciler<EtcdBackupDestina
         }
         Optional<ProblemException> volumeServerProblem = volumeServerProblem(live);
         if (volumeServerProblem.isPresent()) {
-            StatusWriter.once(client, live, new DestinationStatusTransitions(live, clock.instant()).notProbed(volumeServerProblem.get()));
+            StatusWriter.once(
+                    client,
+                    live,
+                    new DestinationStatusTransitions(live, clock.instant()).notProbed(volumeServerProblem.get()));
             return nothing.rescheduleAfter(volumePollInterval(live));
         }
         Duration untilNextProbe = untilNextProbe(live, probeInterval(live), clock.instant());

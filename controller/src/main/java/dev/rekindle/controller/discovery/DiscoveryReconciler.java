@@ -1,7 +1,5 @@
 package dev.rekindle.controller.discovery;
 
-import dev.rekindle.controller.kube.StatusWriter;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.destination.Discovery;
 import dev.rekindle.api.destination.DiscoveryReport;
@@ -11,18 +9,17 @@ import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.EtcdBackupDestinationStatusBuilder;
 import dev.rekindle.controller.destination.OpenDestination;
+import dev.rekindle.controller.kube.StatusWriter;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import dev.rekindle.controller.status.RecordedTime;
 import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -51,8 +48,6 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
 
     /** Such early rescans take at most one sixtieth of the time, however large the bucket is. */
     private static final int RESCAN_FACTOR = 60;
-
-    
 
     private final KubernetesClient client;
     private final Destinations destinations;
@@ -139,10 +134,15 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
     /** Writes the report and keeps the probe's part of the status. */
     private void write(EtcdBackupDestination scanned, DiscoveryReport report) {
         StatusWriter.retrying(client, () -> live(scanned), live -> {
-var status = Optional.ofNullable(live.getStatus()).map(EtcdBackupDestinationStatusBuilder::builder).orElseGet(EtcdBackupDestinationStatusBuilder::builder);
-live.setStatus(status.discovery(report).build()); return live; }); }
+            var status = Optional.ofNullable(live.getStatus())
+                    .map(EtcdBackupDestinationStatusBuilder::builder)
+                    .orElseGet(EtcdBackupDestinationStatusBuilder::builder);
+            live.setStatus(status.discovery(report).build());
+            return live;
+        });
+    }
 
-/** Returns the time until the next scan; zero if it is due. */
+    /** Returns the time until the next scan; zero if it is due. */
     static Duration untilNextScan(EtcdBackupDestination live, Duration interval, Instant now) {
         Optional<DiscoveryReport> report = report(live);
         Optional<Duration> again = report.filter(

@@ -1,7 +1,5 @@
 package dev.rekindle.controller.discovery;
 
-import dev.rekindle.common.names.MetadataKeys;
-
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.destination.Discovery;
 import dev.rekindle.api.destination.DiscoveryReport;
@@ -10,6 +8,7 @@ import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
+import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.controller.backup.DiscoveryLabels;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;

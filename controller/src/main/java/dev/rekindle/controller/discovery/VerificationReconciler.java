@@ -1,8 +1,5 @@
 package dev.rekindle.controller.discovery;
 
-import dev.rekindle.backup.verify.DeepScan;
-import dev.rekindle.controller.kube.StatusWriter;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
@@ -12,9 +9,9 @@ import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.encoding.DataKey;
-import dev.rekindle.backup.encoding.Decoding;
 import dev.rekindle.backup.encoding.EncodingException;
 import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.backup.verify.DeepScan;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.controller.backup.DiscoveredStatusTransitions;
 import dev.rekindle.controller.backup.DiscoveryLabels;
@@ -22,27 +19,20 @@ import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.kube.InformerCaches.TrimmingItemStore;
 import dev.rekindle.controller.kube.NamespaceLimit;
+import dev.rekindle.controller.kube.StatusWriter;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
-import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoredObject;
-import dev.rekindle.snapshot.AlignedBuffers;
-import dev.rekindle.snapshot.ScanOptions;
 import dev.rekindle.snapshot.SnapshotReport;
-import dev.rekindle.snapshot.SnapshotScanner;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.nio.ByteBuffer;
-import java.nio.channels.ReadableByteChannel;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
@@ -60,8 +50,6 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
 
     /** Each verification needs about 40 MiB. */
     private static final int CONCURRENCY = 2;
-
-    
 
     private final KubernetesClient client;
     private final ObjectVerifier verifier;
@@ -126,7 +114,8 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
                     .log("cannot be verified yet ({}): {}", problem.reason(), problem.userMessage());
             return false;
         }
-        write(backup, request, verdict); return true;
+        write(backup, request, verdict);
+        return true;
     }
 
     private static boolean isTransient(ProblemException problem) {
@@ -138,12 +127,22 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
     }
 
     private void write(EtcdBackup backup, String request, ObjectVerifier.Verdict verdict) {
-StatusWriter.retrying(client, () -> live(backup), live -> {
-var transitions = new DiscoveredStatusTransitions(live, clock.instant());
-return switch (verdict) { case ObjectVerifier.Verdict.Verified(var manifest, var report) -> transitions.verified(request, manifest, report); case ObjectVerifier.Verdict.Invalid(var layer, var problem) -> transitions.verificationFailed(request, layer, problem); case ObjectVerifier.Verdict.Unknown(var problem) -> transitions.unverifiable(request, problem); };
-}).ifPresent(updated -> LOG.atInfo().addKeyValue("backup", name(backup)).log("verified: {}", updated.getStatus().message())); }
+        StatusWriter.retrying(client, () -> live(backup), live -> {
+                    var transitions = new DiscoveredStatusTransitions(live, clock.instant());
+                    return switch (verdict) {
+                        case ObjectVerifier.Verdict.Verified(var manifest, var report) ->
+                            transitions.verified(request, manifest, report);
+                        case ObjectVerifier.Verdict.Invalid(var layer, var problem) ->
+                            transitions.verificationFailed(request, layer, problem);
+                        case ObjectVerifier.Verdict.Unknown(var problem) -> transitions.unverifiable(request, problem);
+                    };
+                })
+                .ifPresent(updated -> LOG.atInfo()
+                        .addKeyValue("backup", name(backup))
+                        .log("verified: {}", updated.getStatus().message()));
+    }
 
-/** Reads the backup; empty if it is deleted, is being deleted or has no discovered object. */
+    /** Reads the backup; empty if it is deleted, is being deleted or has no discovered object. */
     private Optional<EtcdBackup> live(EtcdBackup cached) {
         return Optional.ofNullable(client.resources(EtcdBackup.class)
                         .inNamespace(cached.getMetadata().getNamespace())
@@ -164,7 +163,6 @@ return switch (verdict) { case ObjectVerifier.Verdict.Verified(var manifest, var
 
     /** Reads a backup's whole object and compares it with its manifest. Thread-safe. */
     static final class ObjectVerifier {
-        
 
         private final Destinations destinations;
 
@@ -224,7 +222,7 @@ return switch (verdict) { case ObjectVerifier.Verdict.Verified(var manifest, var
         private static Verdict scan(ObjectStore store, StoredObject object, Manifest manifest, Optional<DataKey> key)
                 throws IOException {
             SnapshotReport report = DeepScan.of(store, object, manifest, key, _ -> {});
-String differences =
+            String differences =
                     manifest.verify(report).stream().map(Object::toString).collect(Collectors.joining("; "));
             return differences.isEmpty()
                     ? new Verdict.Verified(manifest, report)

@@ -1,9 +1,8 @@
 package dev.rekindle.controller.finalbackup;
 
-import dev.rekindle.common.names.MetadataKeys;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
+import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.controller.events.EventRecorder;
 import dev.rekindle.controller.kube.EtcdClusters;
 import dev.rekindle.controller.kube.PagedList;
@@ -127,7 +126,8 @@ public final class FinalBackups implements AutoCloseable {
     }
 
     private static Optional<String> destination(HasMetadata cluster) {
-        return Optional.ofNullable(cluster.getMetadata().getAnnotations()).map(all -> all.get(MetadataKeys.FINAL_BACKUP_FINALIZER));
+        return Optional.ofNullable(cluster.getMetadata().getAnnotations())
+                .map(all -> all.get(MetadataKeys.FINAL_BACKUP_FINALIZER));
     }
 
     /** Keeps one cluster's failure from blocking the others. */

@@ -1,8 +1,8 @@
 package dev.rekindle.controller.kube;
 
 import dev.rekindle.api.Reason;
-import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.common.text.UserInput;
+import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,9 +1,5 @@
 package dev.rekindle.controller.metrics;
 
-import dev.rekindle.api.backup.EtcdBackup;
-import dev.rekindle.api.destination.EtcdBackupDestination;
-import dev.rekindle.api.policy.EtcdBackupPolicy;
-import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.kube.InformerCaches;
@@ -216,5 +212,4 @@ public final class ControllerMetrics implements AutoCloseable {
             return Labels.of(metric.labels(), values);
         }
     }
-
 }

@@ -1,11 +1,10 @@
 package dev.rekindle.controller.policy;
 
-import dev.rekindle.common.names.EtcdContainers;
-
 import dev.rekindle.api.KnownOwner;
 import dev.rekindle.api.backup.BackupSource;
 import dev.rekindle.api.backup.BackupSource.EtcdClusterSource;
 import dev.rekindle.api.backup.BackupSource.StatefulSetSource;
+import dev.rekindle.common.names.EtcdContainers;
 import dev.rekindle.controller.etcd.EtcdSources;
 import dev.rekindle.controller.restore.preflight.WorkloadPreflight;
 import dev.rekindle.controller.restore.target.Targets;
@@ -238,8 +237,9 @@ record EtcdCandidate(
         return containers.stream()
                 .filter(one -> one.getName().equals(ETCD))
                 .findFirst()
-                .or(() ->
-                        containers.stream().filter(one -> EtcdContainers.isVariant(String.valueOf(one.getImage()))).findFirst())
+                .or(() -> containers.stream()
+                        .filter(one -> EtcdContainers.isVariant(String.valueOf(one.getImage())))
+                        .findFirst())
                 .or(() -> containers.stream().findFirst())
                 .map(Container::getName)
                 .orElse(ETCD);

@@ -1,7 +1,5 @@
 package dev.rekindle.controller.policy;
 
-import dev.rekindle.common.names.MetadataKeys;
-
 import dev.rekindle.api.backup.BackupSource;
 import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.backup.MemberComparison;
@@ -11,6 +9,7 @@ import dev.rekindle.api.schedule.BackupTemplate;
 import dev.rekindle.api.schedule.Concurrency;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
+import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.controller.schedule.PolicyAnnotations;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -96,7 +95,9 @@ record ManagedSchedule(EtcdBackupSchedule schedule) {
         EtcdBackupScheduleSpec spec = schedule.getSpec();
         if (wanted.isPresent() && isUnedited()) {
             spec = wanted.get().spec();
-            labels.put(MetadataKeys.POLICY_LABEL, wanted.get().policy().getMetadata().getName());
+            labels.put(
+                    MetadataKeys.POLICY_LABEL,
+                    wanted.get().policy().getMetadata().getName());
             annotations.put(WRITTEN, text(spec));
         }
         created.ifPresent(time -> annotations.put(PolicyAnnotations.ETCD_CREATED, time.toString()));

@@ -1,7 +1,5 @@
 package dev.rekindle.controller.policy;
 
-import dev.rekindle.controller.kube.StatusWriter;
-
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.BackupSource;
@@ -13,6 +11,7 @@ import dev.rekindle.api.policy.EtcdBackupPolicyStatus.Trouble;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.PagedList;
+import dev.rekindle.controller.kube.StatusWriter;
 import dev.rekindle.controller.kube.UnknownEnumValues;
 import dev.rekindle.controller.policy.EtcdSearch.EtcdSearchResult;
 import dev.rekindle.controller.policy.PolicyPrecedence.UnprotectedEtcds;
@@ -191,7 +190,8 @@ public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
 
     /** Writes the status if it has changed. Returns false on a conflict. */
     private boolean tryWriteStatus(EtcdBackupPolicy live, EtcdBackupPolicyStatus status) {
-        try { StatusWriter.once(client, live, status);
+        try {
+            StatusWriter.once(client, live, status);
             return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {

@@ -1,22 +1,20 @@
 package dev.rekindle.controller.restore;
 
-import dev.rekindle.common.ticket.TicketFile;
-
-import dev.rekindle.common.names.MetadataKeys;
-
 import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.common.names.MetadataKeys;
+import dev.rekindle.common.ticket.TicketFile;
+import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
+import dev.rekindle.controller.restore.injection.TicketSecret.TicketProvider;
+import dev.rekindle.controller.restore.machine.RestoreStateMachine;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
 import dev.rekindle.controller.restore.preflight.RunningEtcdProbe;
-import dev.rekindle.controller.restore.source.SnapshotSources;
 import dev.rekindle.controller.restore.source.IssuedTicket;
-import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
+import dev.rekindle.controller.restore.source.SnapshotSources;
 import dev.rekindle.controller.restore.state.MemberConnector;
 import dev.rekindle.controller.restore.state.PodWatches;
-import dev.rekindle.controller.restore.machine.RestoreStateMachine;
 import dev.rekindle.controller.restore.state.RestoreStatusStore;
-import dev.rekindle.controller.restore.injection.TicketSecret.TicketProvider;
-import dev.rekindle.controller.restore.trial.TrialStep.TrialTimeouts;
 import dev.rekindle.controller.restore.target.Targets;
+import dev.rekindle.controller.restore.trial.TrialStep.TrialTimeouts;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;

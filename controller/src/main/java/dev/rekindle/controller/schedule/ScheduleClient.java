@@ -1,13 +1,12 @@
 package dev.rekindle.controller.schedule;
 
-import dev.rekindle.common.names.MetadataKeys;
-
 import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupSpec;
 import dev.rekindle.api.schedule.BackupTemplate;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
+import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.controller.backup.BackupReconciler;
 import dev.rekindle.controller.kube.PagedList;
 import dev.rekindle.controller.schedule.ScheduledBackup.ScheduleLabels;
@@ -221,5 +220,4 @@ final class ScheduleClient {
             throw e;
         }
     }
-
 }

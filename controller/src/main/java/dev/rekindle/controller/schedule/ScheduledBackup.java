@@ -1,7 +1,5 @@
 package dev.rekindle.controller.schedule;
 
-import dev.rekindle.common.names.MetadataKeys;
-
 import dev.rekindle.api.backup.BackupAttempt;
 import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.CopyReport;
@@ -9,6 +7,7 @@ import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.schedule.ScheduledRun;
+import dev.rekindle.common.names.MetadataKeys;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -192,7 +191,6 @@ record ScheduledBackup(
          */
         static final String TAKEN_BEFORE = "rekindle.dev/taken-before";
 
-
         private static final DateTimeFormatter STAMP =
                 DateTimeFormatter.ofPattern("uuuuMMddHHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -217,7 +215,8 @@ record ScheduledBackup(
 
         /** Returns the name of the schedule that created the backup, if any. */
         static Optional<String> schedule(EtcdBackup backup) {
-            return Optional.ofNullable(backup.getMetadata().getLabels()).map(labels -> labels.get(MetadataKeys.SCHEDULE_LABEL));
+            return Optional.ofNullable(backup.getMetadata().getLabels())
+                    .map(labels -> labels.get(MetadataKeys.SCHEDULE_LABEL));
         }
 
         /** Returns the UID of the schedule that created the backup, if any. */

@@ -2,8 +2,8 @@ package dev.rekindle.controller.schedule;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
-import dev.rekindle.timetable.Timetable;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.timetable.Timetable;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

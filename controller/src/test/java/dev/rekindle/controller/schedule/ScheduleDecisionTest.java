@@ -2,12 +2,12 @@ package dev.rekindle.controller.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.timetable.Timetable;
 import dev.rekindle.controller.schedule.ScheduleDecision.Missed;
 import dev.rekindle.controller.schedule.ScheduleDecision.ScheduleState;
 import dev.rekindle.controller.schedule.ScheduleDecision.Step;
 import dev.rekindle.testing.ReferenceCron;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.timetable.Timetable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -1,20 +1,14 @@
 package dev.rekindle.kubectl.cluster;
 
-import dev.rekindle.common.tls.Trust;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rekindle.common.tls.Trust;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.StandardHttpClientBuilder;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 
 /** Trusts only the CA of the kubeconfig if it has one, as kubectl does. fabric8 would also trust every public CA. */
 final class KubeconfigTrust extends JdkHttpClientFactory {
@@ -28,8 +22,9 @@ final class KubeconfigTrust extends JdkHttpClientFactory {
 
     private static TrustManager[] trusting(String pem) {
         try {
-            return Trust.only(pem.getBytes(UTF_8)).managers(); } catch (GeneralSecurityException e) {
-throw new IllegalArgumentException("invalid CA", e);
+            return Trust.only(pem.getBytes(UTF_8)).managers();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalArgumentException("invalid CA", e);
         }
     }
 }

@@ -1,9 +1,7 @@
 package dev.rekindle.kubectl.images;
 
 import dev.rekindle.common.tls.Trust;
-
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.URI;
@@ -14,14 +12,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -29,8 +21,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 
 /** Sends requests to a registry and its token service. It follows no redirect, so credentials reach no other host. */
 final class RegistryTransport implements AutoCloseable {
@@ -100,7 +90,9 @@ final class RegistryTransport implements AutoCloseable {
 
     /** Keeps the JDK's CAs, because the token service may have a public certificate. */
     private static SSLContext trusting(Path ca) throws ImageException {
-        try { return Trust.only(Files.readAllBytes(ca)).andPublicCas().context(); } catch (IOException | GeneralSecurityException e) {
+        try {
+            return Trust.only(Files.readAllBytes(ca)).andPublicCas().context();
+        } catch (IOException | GeneralSecurityException e) {
             throw new ImageException("no certificate could be read from " + ca, "give --registry-ca a PEM file", e);
         }
     }

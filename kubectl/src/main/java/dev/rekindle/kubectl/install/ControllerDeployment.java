@@ -1,10 +1,8 @@
 package dev.rekindle.kubectl.install;
 
-import dev.rekindle.common.text.ShellWord;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.common.text.ShellWord;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.images.RegistryAddress;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.rekindle.kubectl.install;
 
-import dev.rekindle.kubectl.terminal.Invocation;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.images.ImageException;
@@ -9,6 +8,7 @@ import dev.rekindle.kubectl.images.LocalImage;
 import dev.rekindle.kubectl.images.NodeLoader;
 import dev.rekindle.kubectl.images.RegistryAddress;
 import dev.rekindle.kubectl.images.RegistryClient;
+import dev.rekindle.kubectl.terminal.Invocation;
 import io.fabric8.kubernetes.api.model.Node;
 import java.io.IOException;
 import java.nio.file.Path;

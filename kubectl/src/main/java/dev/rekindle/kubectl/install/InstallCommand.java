@@ -2,11 +2,11 @@ package dev.rekindle.kubectl.install;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rekindle.kubectl.cluster.Cluster;
+import dev.rekindle.kubectl.images.ImageName;
+import dev.rekindle.kubectl.images.RegistryAddress;
 import dev.rekindle.kubectl.terminal.Console;
 import dev.rekindle.kubectl.terminal.Invocation;
 import dev.rekindle.kubectl.terminal.Subcommand;
-import dev.rekindle.kubectl.images.ImageName;
-import dev.rekindle.kubectl.images.RegistryAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,7 @@
 package dev.rekindle.kubectl.install;
 
 import dev.rekindle.common.text.ShellWord;
-
 import dev.rekindle.kubectl.cluster.Cluster;
-import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.images.ImageName;
 import dev.rekindle.kubectl.images.RegistryAddress;
 import java.io.IOException;

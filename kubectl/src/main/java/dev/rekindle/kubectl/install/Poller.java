@@ -1,9 +1,9 @@
 package dev.rekindle.kubectl.install;
 
-import dev.rekindle.kubectl.terminal.Console;
-import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
+import dev.rekindle.kubectl.terminal.Console;
+import dev.rekindle.kubectl.terminal.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

@@ -1,7 +1,6 @@
 package dev.rekindle.kubectl.install;
 
 import dev.rekindle.common.names.MetadataKeys;
-
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import java.util.List;
@@ -35,7 +34,8 @@ final class UninstallBlockers {
     static ApiObject requireNoPendingFinalBackup(ApiObject cluster) {
         if (cluster.isDeleted()
                 && !cluster.annotation(MetadataKeys.FINAL_BACKUP_FINALIZER).isEmpty()
-                && !cluster.withoutFinalizer(MetadataKeys.FINAL_BACKUP_FINALIZER).equals(cluster)) {
+                && !cluster.withoutFinalizer(MetadataKeys.FINAL_BACKUP_FINALIZER)
+                        .equals(cluster)) {
             throw new PluginException(
                     ExitCode.TARGET,
                     "FinalBackupPending",

@@ -1,11 +1,11 @@
 package dev.rekindle.kubectl.install;
 
 import dev.rekindle.kubectl.cluster.Cluster;
+import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.terminal.Console;
 import dev.rekindle.kubectl.terminal.Invocation;
 import dev.rekindle.kubectl.terminal.Subcommand;
 import dev.rekindle.kubectl.terminal.Table;
-import dev.rekindle.kubectl.failure.PluginException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,9 @@
 package dev.rekindle.kubectl.install;
 
 import dev.rekindle.common.names.MetadataKeys;
-
 import dev.rekindle.kubectl.cluster.Cluster;
-import dev.rekindle.kubectl.terminal.Console;
 import dev.rekindle.kubectl.failure.PluginException;
+import dev.rekindle.kubectl.terminal.Console;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +15,7 @@ import java.util.stream.Stream;
  * <p>Only the controller deletes stored backups. It has stopped before any finalizer or CRD is removed.
  */
 record Uninstaller(ApiObjects api, Console console, Poller poller) {
-    
+
     private static final String MONITORING = "monitoring.coreos.com/v1";
     /** From config/clients, config/final-backup and config/prometheus, which no manifest of a release contains. */
     private static final List<ObjectId> OPTIONAL_OBJECTS = List.of(
@@ -37,7 +36,8 @@ record Uninstaller(ApiObjects api, Console console, Poller poller) {
         stopController();
         // Until it stopped, the controller could create backups and mark others for deletion.
         api.all(ObjectKind.BACKUP)
-                .forEach(backup -> api.edit(backup, live -> retained(live).withoutFinalizer(MetadataKeys.BACKUP_FINALIZER)));
+                .forEach(backup ->
+                        api.edit(backup, live -> retained(live).withoutFinalizer(MetadataKeys.BACKUP_FINALIZER)));
         detachStorage();
         removeFinalBackups();
         removeWorkloads();
@@ -158,7 +158,8 @@ record Uninstaller(ApiObjects api, Console console, Poller poller) {
 
     private void disableNamespaces() {
         api.all(ObjectKind.NAMESPACE)
-                .forEach(namespace -> api.edit(namespace, live -> live.withoutMetadata("labels", MetadataKeys.RESTORE_LABEL)));
+                .forEach(namespace ->
+                        api.edit(namespace, live -> live.withoutMetadata("labels", MetadataKeys.RESTORE_LABEL)));
         // The garbage collector deletes each binding's ConfigMap of destinations.
         api.deleteAll(api.all(new ObjectKind(ObjectKind.RBAC, "RoleBinding")).stream()
                 .filter(binding -> binding.text("/roleRef/name").equals("rekindle-enabled-namespace")));

@@ -1,7 +1,5 @@
 package dev.rekindle.kubectl.operation;
 
-import dev.rekindle.common.names.MetadataKeys;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.backup.EtcdBackup;
@@ -9,6 +7,7 @@ import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,8 +1,8 @@
 package dev.rekindle.kubectl.operation;
 
 import dev.rekindle.api.backup.EtcdBackup;
-import dev.rekindle.kubectl.cluster.EtcdRef;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.kubectl.cluster.EtcdRef;
 import dev.rekindle.kubectl.failure.PluginException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,10 +1,9 @@
 package dev.rekindle.kubectl.operation;
 
-import dev.rekindle.common.names.MetadataKeys;
-
 import dev.rekindle.api.Reason;
-import dev.rekindle.kubectl.cluster.Cluster;
+import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.failure.PluginException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;

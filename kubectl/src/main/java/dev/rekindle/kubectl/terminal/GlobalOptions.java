@@ -1,7 +1,6 @@
 package dev.rekindle.kubectl.terminal;
 
 import dev.rekindle.common.text.ShellWord;
-
 import dev.rekindle.kubectl.cluster.ConnectionSettings;
 import java.nio.file.Path;
 import java.time.Duration;

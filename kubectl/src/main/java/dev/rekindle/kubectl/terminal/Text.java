@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 /** Formats values for a terminal. */
 public final class Text {
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\\n]]");
-    
-private Text() {}
+
+    private Text() {}
 
     /** Escapes control and format characters except the line feed, so that text cannot command the terminal. */
     public static String printable(String text) {

@@ -1,8 +1,8 @@
 package dev.rekindle.kubectl.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.failure.PluginException;
 import java.util.List;
 import java.util.Optional;

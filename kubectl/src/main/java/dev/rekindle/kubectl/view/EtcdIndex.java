@@ -1,7 +1,6 @@
 package dev.rekindle.kubectl.view;
 
 import dev.rekindle.common.names.EtcdContainers;
-
 import dev.rekindle.kubectl.cluster.EtcdRef;
 import java.time.Instant;
 import java.util.Comparator;
@@ -60,7 +59,8 @@ final class EtcdIndex {
 
     private static boolean runsEtcd(Resource set) {
         return set.each("/spec/template/spec/containers")
-                        .anyMatch(container -> EtcdContainers.runsEtcd(container.text("/name"), container.text("/image")))
+                        .anyMatch(
+                                container -> EtcdContainers.runsEtcd(container.text("/name"), container.text("/image")))
                 || Stream.of("app", "app.kubernetes.io~1name", "app.kubernetes.io~1component")
                         .anyMatch(label -> set.text("/metadata/labels/" + label).equals("etcd")
                                 || set.text("/spec/template/metadata/labels/" + label)

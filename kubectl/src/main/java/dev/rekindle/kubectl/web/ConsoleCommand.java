@@ -1,8 +1,8 @@
 package dev.rekindle.kubectl.web;
 
+import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.terminal.Invocation;
 import dev.rekindle.kubectl.terminal.Subcommand;
-import dev.rekindle.kubectl.failure.PluginException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ServiceLoader;

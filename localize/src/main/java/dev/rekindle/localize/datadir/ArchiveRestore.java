@@ -1,10 +1,9 @@
 package dev.rekindle.localize.datadir;
 
-import dev.rekindle.localize.request.Progress;
-
 import dev.rekindle.localize.disk.DiskEntry;
 import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.Reason;
+import dev.rekindle.localize.request.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.rekindle.localize.datadir;
 
-import dev.rekindle.localize.request.Progress;
-
 import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.disk.DiskEntry;
 import dev.rekindle.localize.disk.DiskLock;
@@ -9,6 +7,7 @@ import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.failure.UsageException;
+import dev.rekindle.localize.request.Progress;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;

@@ -1,15 +1,14 @@
 package dev.rekindle.localize.datadir;
 
-import dev.rekindle.localize.request.ExistingData;
-
 import dev.rekindle.bbolt.BboltFile;
 import dev.rekindle.bbolt.Bucket;
+import dev.rekindle.common.json.JsonException;
 import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.disk.DiskEntry;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.TargetRefusedException;
-import dev.rekindle.common.json.JsonException;
 import dev.rekindle.localize.receipt.Receipt;
+import dev.rekindle.localize.request.ExistingData;
 import dev.rekindle.snapshot.HashKv;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

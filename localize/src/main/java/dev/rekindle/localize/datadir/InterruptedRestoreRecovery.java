@@ -1,11 +1,11 @@
 package dev.rekindle.localize.datadir;
 
+import dev.rekindle.common.json.JsonException;
 import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.disk.DiskEntry;
 import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.TargetRefusedException;
-import dev.rekindle.common.json.JsonException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,10 +1,9 @@
 package dev.rekindle.localize.datadir;
 
-import dev.rekindle.localize.request.Ownership;
-import dev.rekindle.localize.request.Progress;
-
 import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.disk.DiskEntry;
+import dev.rekindle.localize.request.Ownership;
+import dev.rekindle.localize.request.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

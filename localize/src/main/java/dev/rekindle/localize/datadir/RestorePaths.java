@@ -1,9 +1,8 @@
 package dev.rekindle.localize.datadir;
 
-import dev.rekindle.localize.request.Target;
-
 import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.disk.DiskEntry;
+import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.wal.RestoredWal;
 import java.io.IOException;
 import java.nio.file.Path;

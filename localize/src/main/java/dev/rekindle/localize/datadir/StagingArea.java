@@ -1,11 +1,10 @@
 package dev.rekindle.localize.datadir;
 
+import dev.rekindle.localize.disk.Disk;
+import dev.rekindle.localize.disk.DiskEntry;
 import dev.rekindle.localize.request.Content;
 import dev.rekindle.localize.request.Ownership;
 import dev.rekindle.localize.request.Progress;
-
-import dev.rekindle.localize.disk.Disk;
-import dev.rekindle.localize.disk.DiskEntry;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

@@ -1,9 +1,8 @@
 package dev.rekindle.localize.datadir;
 
-import dev.rekindle.localize.request.Progress;
-
 import dev.rekindle.localize.disk.DiskEntry;
 import dev.rekindle.localize.disk.DiskFile;
+import dev.rekindle.localize.request.Progress;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

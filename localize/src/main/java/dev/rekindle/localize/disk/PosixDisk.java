@@ -1,10 +1,6 @@
 package dev.rekindle.localize.disk;
 
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.StandardCopyOption;
-
 import dev.rekindle.common.posix.Renameat2;
-
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -12,12 +8,14 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
@@ -130,9 +128,13 @@ public final class PosixDisk implements Disk {
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        if (Renameat2.noReplace(from, to)) { return; }
-if (Files.exists(to, LinkOption.NOFOLLOW_LINKS)) { throw new FileAlreadyExistsException(to.toString()); }
-Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        if (Renameat2.noReplace(from, to)) {
+            return;
+        }
+        if (Files.exists(to, LinkOption.NOFOLLOW_LINKS)) {
+            throw new FileAlreadyExistsException(to.toString());
+        }
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     }
 
     @Override

@@ -1,8 +1,7 @@
 package dev.rekindle.localize.failure;
 
-import dev.rekindle.common.process.ExitCode;
-
 import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.common.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;

@@ -2,10 +2,9 @@ package dev.rekindle.localize.restore;
 
 import dev.rekindle.localize.datadir.CrashPoint;
 import dev.rekindle.localize.datadir.DiskSteps;
-import dev.rekindle.localize.request.Progress;
-
 import dev.rekindle.localize.disk.DiskFile;
 import dev.rekindle.localize.failure.RestoreException;
+import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.source.SnapshotStream;
 import dev.rekindle.localize.stream.Pipeline;
 import dev.rekindle.localize.stream.PipelineSizes;

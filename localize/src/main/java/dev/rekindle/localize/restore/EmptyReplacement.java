@@ -1,17 +1,16 @@
 package dev.rekindle.localize.restore;
 
+import dev.rekindle.common.json.JsonObject;
+import dev.rekindle.common.json.JsonWriter;
 import dev.rekindle.localize.datadir.AtomicSwap;
 import dev.rekindle.localize.datadir.BootBlocker;
 import dev.rekindle.localize.datadir.CrashPoint;
 import dev.rekindle.localize.datadir.DiskSteps;
 import dev.rekindle.localize.datadir.OwnerRules;
-import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.datadir.RestorePaths;
 import dev.rekindle.localize.datadir.StagingFiles;
-
 import dev.rekindle.localize.failure.EnvironmentException;
-import dev.rekindle.common.json.JsonObject;
-import dev.rekindle.common.json.JsonWriter;
+import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,15 +1,14 @@
 package dev.rekindle.localize.restore;
 
 import dev.rekindle.localize.datadir.AtomicSwap;
-import dev.rekindle.localize.request.Content;
 import dev.rekindle.localize.datadir.DiskSteps;
 import dev.rekindle.localize.datadir.OwnerRules;
-import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.datadir.RestorePaths;
-
 import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.identity.ClusterIdentity;
+import dev.rekindle.localize.request.Content;
+import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
 import java.nio.file.Path;

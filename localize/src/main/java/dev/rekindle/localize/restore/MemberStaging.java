@@ -1,18 +1,14 @@
 package dev.rekindle.localize.restore;
 
+import dev.rekindle.bbolt.BboltFile;
 import dev.rekindle.localize.datadir.BootBlocker;
-import dev.rekindle.localize.request.Content;
 import dev.rekindle.localize.datadir.CrashPoint;
 import dev.rekindle.localize.datadir.DiskSteps;
-import dev.rekindle.localize.request.ExpectationCheck;
 import dev.rekindle.localize.datadir.KeptData;
 import dev.rekindle.localize.datadir.MemberFiles;
 import dev.rekindle.localize.datadir.OwnerRules;
-import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.datadir.RestorePaths;
 import dev.rekindle.localize.datadir.StagingFiles;
-
-import dev.rekindle.bbolt.BboltFile;
 import dev.rekindle.localize.disk.DiskFile;
 import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.Reason;
@@ -25,6 +21,9 @@ import dev.rekindle.localize.materialize.RestoredDatabase;
 import dev.rekindle.localize.materialize.RevisionBump;
 import dev.rekindle.localize.receipt.Receipt;
 import dev.rekindle.localize.receipt.SnapshotOrigin;
+import dev.rekindle.localize.request.Content;
+import dev.rekindle.localize.request.ExpectationCheck;
+import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.snap.RestoredSnap;
 import dev.rekindle.localize.source.SnapshotStream;
 import dev.rekindle.localize.stream.PipelineSizes;

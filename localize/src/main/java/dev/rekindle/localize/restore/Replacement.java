@@ -1,10 +1,9 @@
 package dev.rekindle.localize.restore;
 
 import dev.rekindle.localize.datadir.OwnerRules;
-import dev.rekindle.localize.request.Progress;
-
 import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.RestoreException;
+import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
 import java.nio.file.Path;

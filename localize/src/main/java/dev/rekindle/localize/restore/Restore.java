@@ -1,6 +1,5 @@
 package dev.rekindle.localize.restore;
 
-import dev.rekindle.localize.request.Content;
 import dev.rekindle.localize.datadir.CrashHook;
 import dev.rekindle.localize.datadir.CrashPoint;
 import dev.rekindle.localize.datadir.DataDirectoryLock;
@@ -8,17 +7,17 @@ import dev.rekindle.localize.datadir.DataDirectoryState;
 import dev.rekindle.localize.datadir.DiskSteps;
 import dev.rekindle.localize.datadir.InterruptedRestoreRecovery;
 import dev.rekindle.localize.datadir.OwnerRules;
-import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.datadir.RestorePaths;
-import dev.rekindle.localize.request.RestoreRequest;
 import dev.rekindle.localize.datadir.StagingArea;
-import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.datadir.TargetCheck;
-
 import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.disk.DiskLock;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.failure.UsageException;
+import dev.rekindle.localize.request.Content;
+import dev.rekindle.localize.request.Progress;
+import dev.rekindle.localize.request.RestoreRequest;
+import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package dev.rekindle.localize.restore;
 
 import dev.rekindle.localize.request.Progress;
-
 import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.SnapshotReport;
 import java.nio.file.Path;

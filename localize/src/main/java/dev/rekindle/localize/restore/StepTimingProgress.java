@@ -1,7 +1,6 @@
 package dev.rekindle.localize.restore;
 
 import dev.rekindle.localize.request.Progress;
-
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;

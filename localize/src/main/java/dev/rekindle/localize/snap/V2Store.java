@@ -1,12 +1,12 @@
 package dev.rekindle.localize.snap;
 
-import dev.rekindle.localize.identity.ClusterIdentity;
-import dev.rekindle.localize.identity.EtcdMemberJson;
-import dev.rekindle.localize.identity.MemberIdentity;
 import dev.rekindle.common.json.JsonLiteral;
 import dev.rekindle.common.json.JsonObject;
 import dev.rekindle.common.json.JsonValue;
 import dev.rekindle.common.json.JsonWriter;
+import dev.rekindle.localize.identity.ClusterIdentity;
+import dev.rekindle.localize.identity.EtcdMemberJson;
+import dev.rekindle.localize.identity.MemberIdentity;
 
 /**
  * The smallest v2 store that etcd accepts: the members under {@code /0/members/<id>/raftAttributes}, and the empty directory {@code /1}.

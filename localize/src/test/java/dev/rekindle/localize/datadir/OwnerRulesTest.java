@@ -1,10 +1,9 @@
 package dev.rekindle.localize.datadir;
 
-import dev.rekindle.localize.request.Ownership;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.localize.disk.DiskEntry;
+import dev.rekindle.localize.request.Ownership;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,10 +1,9 @@
 package dev.rekindle.localize.failure;
 
-import dev.rekindle.common.process.ExitCode;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.common.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,6 @@ package dev.rekindle.localize.materialize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.localize.identity.ClusterIdentity;
-import dev.rekindle.localize.identity.InitialCluster;
-import dev.rekindle.localize.identity.PeerUrl;
 import dev.rekindle.common.json.JsonArray;
 import dev.rekindle.common.json.JsonLiteral;
 import dev.rekindle.common.json.JsonNumber;
@@ -12,6 +9,9 @@ import dev.rekindle.common.json.JsonObject;
 import dev.rekindle.common.json.JsonReader;
 import dev.rekindle.common.json.JsonString;
 import dev.rekindle.common.json.JsonValue;
+import dev.rekindle.localize.identity.ClusterIdentity;
+import dev.rekindle.localize.identity.InitialCluster;
+import dev.rekindle.localize.identity.PeerUrl;
 import dev.rekindle.localize.snap.RestoredSnap;
 import dev.rekindle.localize.wal.ProtoField;
 import dev.rekindle.localize.wal.RestoredWal;

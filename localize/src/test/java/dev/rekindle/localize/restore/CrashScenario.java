@@ -1,19 +1,18 @@
 package dev.rekindle.localize.restore;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rekindle.localize.DirectoryTrees;
+import dev.rekindle.localize.NoSyncDisk;
+import dev.rekindle.localize.SmallSnapshot;
+import dev.rekindle.localize.datadir.RestorePaths;
 import dev.rekindle.localize.request.Acceptance;
 import dev.rekindle.localize.request.Content;
 import dev.rekindle.localize.request.ExistingData;
 import dev.rekindle.localize.request.MemberPlan;
 import dev.rekindle.localize.request.Ownership;
-import dev.rekindle.localize.datadir.RestorePaths;
 import dev.rekindle.localize.request.RestoreRequest;
 import dev.rekindle.localize.request.Target;
-import dev.rekindle.localize.DirectoryTrees;
-import dev.rekindle.localize.NoSyncDisk;
-import dev.rekindle.localize.SmallSnapshot;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.rekindle.localize.source.FileSource;
 import java.io.IOException;
 import java.nio.file.Files;

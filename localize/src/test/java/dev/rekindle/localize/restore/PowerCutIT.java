@@ -1,15 +1,14 @@
 package dev.rekindle.localize.restore;
 
-import dev.rekindle.localize.datadir.CrashHook;
-import dev.rekindle.localize.request.Progress;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rekindle.localize.DirectoryTrees;
 import dev.rekindle.localize.InMemoryTempDirFactory;
 import dev.rekindle.localize.NoSyncDisk;
 import dev.rekindle.localize.SmallSnapshot;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
+import dev.rekindle.localize.datadir.CrashHook;
 import dev.rekindle.localize.disk.Disk;
+import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
 import java.nio.file.Files;

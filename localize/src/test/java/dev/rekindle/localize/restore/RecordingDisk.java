@@ -1,7 +1,6 @@
 package dev.rekindle.localize.restore;
 
 import dev.rekindle.localize.DelegatingDisk;
-
 import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.disk.DiskEntry;
 import dev.rekindle.localize.disk.DiskFile;

@@ -1,24 +1,14 @@
 package dev.rekindle.localize.restore;
 
-import dev.rekindle.localize.request.Acceptance;
-import dev.rekindle.localize.request.Content;
-import dev.rekindle.localize.datadir.CrashHook;
-import dev.rekindle.localize.datadir.CrashPoint;
-import dev.rekindle.localize.request.ExistingData;
-import dev.rekindle.localize.request.Expectations;
-import dev.rekindle.localize.request.MemberPlan;
-import dev.rekindle.localize.request.Ownership;
-import dev.rekindle.localize.request.Progress;
-import dev.rekindle.localize.request.RestoreRequest;
-import dev.rekindle.localize.request.Target;
-import dev.rekindle.localize.DelegatingDisk;
-import dev.rekindle.localize.DirectoryTrees;
-import dev.rekindle.localize.SmallSnapshot;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.localize.DelegatingDisk;
+import dev.rekindle.localize.DirectoryTrees;
+import dev.rekindle.localize.SmallSnapshot;
+import dev.rekindle.localize.datadir.CrashHook;
+import dev.rekindle.localize.datadir.CrashPoint;
 import dev.rekindle.localize.disk.DiskEntry;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.failure.EnvironmentException;
@@ -27,6 +17,15 @@ import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.failure.SnapshotRefusedException;
 import dev.rekindle.localize.failure.TargetRefusedException;
 import dev.rekindle.localize.failure.UsageException;
+import dev.rekindle.localize.request.Acceptance;
+import dev.rekindle.localize.request.Content;
+import dev.rekindle.localize.request.ExistingData;
+import dev.rekindle.localize.request.Expectations;
+import dev.rekindle.localize.request.MemberPlan;
+import dev.rekindle.localize.request.Ownership;
+import dev.rekindle.localize.request.Progress;
+import dev.rekindle.localize.request.RestoreRequest;
+import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.stream.PipelineSizes;
 import dev.rekindle.snapshot.EtcdMinor;

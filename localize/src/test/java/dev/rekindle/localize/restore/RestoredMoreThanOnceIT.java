@@ -1,16 +1,15 @@
 package dev.rekindle.localize.restore;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rekindle.localize.DirectoryTrees;
+import dev.rekindle.localize.SmallSnapshot;
+import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.request.ExistingData;
 import dev.rekindle.localize.request.Ownership;
 import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.request.RestoreRequest;
 import dev.rekindle.localize.request.Target;
-import dev.rekindle.localize.DirectoryTrees;
-import dev.rekindle.localize.SmallSnapshot;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.rekindle.localize.disk.PosixDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

@@ -1,20 +1,19 @@
 package dev.rekindle.localize.restore;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.rekindle.localize.DirectoryTrees;
+import dev.rekindle.localize.SmallSnapshot;
+import dev.rekindle.localize.disk.PosixDisk;
+import dev.rekindle.localize.failure.Reason;
+import dev.rekindle.localize.failure.TargetRefusedException;
+import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.request.ExistingData;
 import dev.rekindle.localize.request.Ownership;
 import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.request.RestoreRequest;
 import dev.rekindle.localize.request.Target;
-import dev.rekindle.localize.DirectoryTrees;
-import dev.rekindle.localize.SmallSnapshot;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-
-import dev.rekindle.localize.disk.PosixDisk;
-import dev.rekindle.localize.failure.Reason;
-import dev.rekindle.localize.failure.TargetRefusedException;
-import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.testing.EtcdProcess;
 import java.io.IOException;
 import java.nio.file.Files;

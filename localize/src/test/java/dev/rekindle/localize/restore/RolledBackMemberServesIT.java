@@ -1,5 +1,9 @@
 package dev.rekindle.localize.restore;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rekindle.localize.SmallSnapshot;
+import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.request.Acceptance;
 import dev.rekindle.localize.request.Content;
 import dev.rekindle.localize.request.ExistingData;
@@ -7,11 +11,6 @@ import dev.rekindle.localize.request.Ownership;
 import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.request.RestoreRequest;
 import dev.rekindle.localize.request.Target;
-import dev.rekindle.localize.SmallSnapshot;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdCluster;

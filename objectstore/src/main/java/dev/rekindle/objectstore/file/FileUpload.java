@@ -1,7 +1,6 @@
 package dev.rekindle.objectstore.file;
 
 import dev.rekindle.common.posix.Renameat2;
-
 import dev.rekindle.objectstore.Checksum;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
@@ -143,10 +142,15 @@ final class FileUpload implements Upload {
     }
 
     /** For file systems without hard links, such as SMB. The JDK's atomic move would replace the target. */
-private void rename() throws IOException { if (!Renameat2.noReplace(temporary, target)) {
-throw new ObjectStoreException(ObjectStoreException.Kind.UNSUPPORTED, "this system supports neither hard links nor renaming without replacing; use a file system with hard links"); } }
+    private void rename() throws IOException {
+        if (!Renameat2.noReplace(temporary, target)) {
+            throw new ObjectStoreException(
+                    ObjectStoreException.Kind.UNSUPPORTED,
+                    "this system supports neither hard links nor renaming without replacing; use a file system with hard links");
+        }
+    }
 
-/** The version is read last, because SMB sets the time of a file when it is closed. */
+    /** The version is read last, because SMB sets the time of a file when it is closed. */
     private StoredObject publish() throws IOException {
         if (publication == Publication.RENAME) {
             rename();

@@ -1,7 +1,6 @@
 package dev.rekindle.objectstore.net;
 
 import dev.rekindle.common.tls.PemCertificates;
-
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import java.io.IOException;

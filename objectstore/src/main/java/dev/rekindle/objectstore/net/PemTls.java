@@ -1,9 +1,7 @@
 package dev.rekindle.objectstore.net;
 
-import dev.rekindle.common.tls.Trust;
-
 import dev.rekindle.common.tls.PemCertificates;
-
+import dev.rekindle.common.tls.Trust;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -16,7 +14,6 @@ import java.util.Base64;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /** TLS with certificates and keys in PEM (RFC 7468). No message shows a key. */
 public final class PemTls {
@@ -32,8 +29,9 @@ public final class PemTls {
      */
     public static SSLContext trusting(String certificates) {
         try {
-            return Trust.only(parse(certificates)).context(); } catch (GeneralSecurityException e) {
-throw new IllegalArgumentException("the certificates cannot be used: " + e.getMessage(), e);
+            return Trust.only(parse(certificates)).context();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalArgumentException("the certificates cannot be used: " + e.getMessage(), e);
         }
     }
 

@@ -1,26 +1,19 @@
 package dev.rekindle.objectstore.net;
 
 import dev.rekindle.common.tls.Trust;
-
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.ReadTicket;
 import dev.rekindle.objectstore.ReadTicket.PublicCas;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
-import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
-import org.jspecify.annotations.Nullable;
 
 /** The CAs that a store trusts, for its own connections and for the holder of a ticket. */
 public record TrustedCas(Path file, PublicCas publicCas) {
@@ -29,10 +22,15 @@ public record TrustedCas(Path file, PublicCas publicCas) {
     /** Fails with {@code DENIED} if the certificates cannot be read. */
     public TrustManager[] managers() throws ObjectStoreException {
         Trust own = Trust.only(CertificateFile.read(file));
-try { return (publicCas == PublicCas.TRUSTED ? own.andPublicCas() : own).managers(); } catch (GeneralSecurityException e) {
-throw new ObjectStoreException(Kind.DENIED, "cannot read the JDK's CA certificates; check its cacerts file", e); } }
+        try {
+            return (publicCas == PublicCas.TRUSTED ? own.andPublicCas() : own).managers();
+        } catch (GeneralSecurityException e) {
+            throw new ObjectStoreException(
+                    Kind.DENIED, "cannot read the JDK's CA certificates; check its cacerts file", e);
+        }
+    }
 
-/** Returns a client context with {@link #managers}. */
+    /** Returns a client context with {@link #managers}. */
     public SSLContext context() throws ObjectStoreException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -61,5 +59,4 @@ throw new ObjectStoreException(Kind.DENIED, "cannot read the JDK's CA certificat
         }
         return Optional.of(new ReadTicket.Trust(pem.toString(), cas.get().publicCas));
     }
-
 }

@@ -1,7 +1,7 @@
 package dev.rekindle.objectstore.s3;
 
-import dev.rekindle.objectstore.s3.S3Connection.MachineCredentials;
 import dev.rekindle.common.text.UserInput;
+import dev.rekindle.objectstore.s3.S3Connection.MachineCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,5 +1,6 @@
 package dev.rekindle.objectstore.url;
 
+import dev.rekindle.common.text.UserInput;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.gcs.GcsConnection;
 import dev.rekindle.objectstore.gcs.GcsCredentials;
@@ -7,7 +8,6 @@ import dev.rekindle.objectstore.gcs.GcsEncryption;
 import dev.rekindle.objectstore.gcs.GcsOptions;
 import dev.rekindle.objectstore.net.EndpointUrl;
 import dev.rekindle.objectstore.net.ProxyVariable;
-import dev.rekindle.common.text.UserInput;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.rekindle.objectstore.url;
 
-import dev.rekindle.objectstore.net.EndpointUrl;
 import dev.rekindle.common.text.UserInput;
+import dev.rekindle.objectstore.net.EndpointUrl;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

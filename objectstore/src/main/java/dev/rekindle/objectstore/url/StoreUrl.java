@@ -1,5 +1,6 @@
 package dev.rekindle.objectstore.url;
 
+import dev.rekindle.common.text.UserInput;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
@@ -7,7 +8,6 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.gcs.GcsStore;
 import dev.rekindle.objectstore.text.UrlPath;
-import dev.rekindle.common.text.UserInput;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,8 +1,5 @@
 package dev.rekindle.architecture;
 
-import javax.net.ssl.TrustManagerFactory;
-import java.security.KeyStore;
-
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -14,6 +11,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.security.KeyStore;
+import javax.net.ssl.TrustManagerFactory;
 
 /** Enforces the dependencies between modules: small, auditable ones do not depend on those that use the network. */
 @AnalyzeClasses(packages = "dev.rekindle", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -21,8 +20,8 @@ class DependencyRulesTest {
     private static final String BBOLT = "dev.rekindle.bbolt..";
     private static final String SNAPSHOT = "dev.rekindle.snapshot..";
     private static final String COMMON = "dev.rekindle.common..";
-private static final String TIMETABLE = "dev.rekindle.timetable..";
-private static final String LOCALIZE = "dev.rekindle.localize..";
+    private static final String TIMETABLE = "dev.rekindle.timetable..";
+    private static final String LOCALIZE = "dev.rekindle.localize..";
     private static final String OBJECTSTORE = "dev.rekindle.objectstore..";
     private static final String BACKUP = "dev.rekindle.backup..";
     private static final String API = "dev.rekindle.api..";
@@ -42,11 +41,22 @@ private static final String LOCALIZE = "dev.rekindle.localize..";
             classes().that().resideInAPackage(SNAPSHOT).should().onlyDependOnClassesThat(in(BBOLT, SNAPSHOT));
 
     @ArchTest
-    static final ArchRule COMMON_USES_ONLY_THE_JDK = classes().that().resideInAPackage(COMMON).should().onlyDependOnClassesThat(in(COMMON));
+    static final ArchRule COMMON_USES_ONLY_THE_JDK =
+            classes().that().resideInAPackage(COMMON).should().onlyDependOnClassesThat(in(COMMON));
 
-@ArchTest static final ArchRule TIMETABLE_USES_ONLY_COMMON_AND_CRON_UTILS = classes().that().resideInAPackage(TIMETABLE).should().onlyDependOnClassesThat(in(COMMON, TIMETABLE, "com.cronutils.."));
+    @ArchTest
+    static final ArchRule TIMETABLE_USES_ONLY_COMMON_AND_CRON_UTILS = classes()
+            .that()
+            .resideInAPackage(TIMETABLE)
+            .should()
+            .onlyDependOnClassesThat(in(COMMON, TIMETABLE, "com.cronutils.."));
 
-@ArchTest static final ArchRule LOCALIZE_USES_ONLY_COMMON_AND_THE_READER = classes().that().resideInAPackage(LOCALIZE).should().onlyDependOnClassesThat(in(BBOLT, SNAPSHOT, COMMON, LOCALIZE));
+    @ArchTest
+    static final ArchRule LOCALIZE_USES_ONLY_COMMON_AND_THE_READER = classes()
+            .that()
+            .resideInAPackage(LOCALIZE)
+            .should()
+            .onlyDependOnClassesThat(in(BBOLT, SNAPSHOT, COMMON, LOCALIZE));
 
     @ArchTest
     static final ArchRule OBJECTSTORE_DOES_NOT_USE_ETCD = noClasses()
@@ -112,7 +122,6 @@ private static final String LOCALIZE = "dev.rekindle.localize..";
             .dependOnClassesThat()
             .resideInAPackage(KUBECTL);
 
-    
     @ArchTest
     static final ArchRule CONSOLE_USES_ONLY_PLUGIN_API_AND_TIMETABLES = noClasses()
             .that()
@@ -151,11 +160,27 @@ private static final String LOCALIZE = "dev.rekindle.localize..";
             .dependOnClassesThat()
             .resideInAnyPackage("io.fabric8..", "dev.rekindle.testing.kubernetes..");
 
-    @ArchTest static final ArchRule ONLY_COMMON_BUILDS_TRUST_STORES = noClasses().that().resideOutsideOfPackages(COMMON, TESTING, "dev.rekindle.kubectl.training").should().dependOnClassesThat().areAssignableTo(TrustManagerFactory.class).andShould().dependOnClassesThat().areAssignableTo(KeyStore.class);
+    @ArchTest
+    static final ArchRule ONLY_COMMON_BUILDS_TRUST_STORES = noClasses()
+            .that()
+            .resideOutsideOfPackages(COMMON, TESTING, "dev.rekindle.kubectl.training")
+            .should()
+            .dependOnClassesThat()
+            .areAssignableTo(TrustManagerFactory.class)
+            .andShould()
+            .dependOnClassesThat()
+            .areAssignableTo(KeyStore.class);
 
-@ArchTest static final ArchRule CONTROLLER_DOES_NOT_VERIFY_BACKUPS_BY_ITSELF = noClasses().that().resideInAPackage("dev.rekindle.controller.discovery..").should().dependOnClassesThat().haveSimpleName("SnapshotScanner");
+    @ArchTest
+    static final ArchRule CONTROLLER_DOES_NOT_VERIFY_BACKUPS_BY_ITSELF = noClasses()
+            .that()
+            .resideInAPackage("dev.rekindle.controller.discovery..")
+            .should()
+            .dependOnClassesThat()
+            .haveSimpleName("SnapshotScanner");
 
-@ArchTest static final ArchRule NO_PACKAGE_CYCLES =
+    @ArchTest
+    static final ArchRule NO_PACKAGE_CYCLES =
             slices().matching("dev.rekindle.(**)").should().beFreeOfCycles();
 
     @ArchTest

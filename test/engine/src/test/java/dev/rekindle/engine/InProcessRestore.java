@@ -1,16 +1,16 @@
 package dev.rekindle.engine;
 
+import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.request.Acceptance;
 import dev.rekindle.localize.request.Content;
 import dev.rekindle.localize.request.ExistingData;
 import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.request.Ownership;
 import dev.rekindle.localize.request.Progress;
-import dev.rekindle.localize.restore.Restore;
 import dev.rekindle.localize.request.RestoreRequest;
-import dev.rekindle.localize.restore.RestoreResult;
 import dev.rekindle.localize.request.Target;
-import dev.rekindle.localize.disk.PosixDisk;
+import dev.rekindle.localize.restore.Restore;
+import dev.rekindle.localize.restore.RestoreResult;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.snapshot.TrailerPolicy;
 import dev.rekindle.testing.ClusterPlan;

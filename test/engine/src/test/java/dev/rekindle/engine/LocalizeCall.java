@@ -1,7 +1,6 @@
 package dev.rekindle.engine;
 
 import dev.rekindle.common.process.ExitCode;
-
 import dev.rekindle.localize.RestoreLocalize;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.testing.Command;
@@ -70,7 +69,11 @@ public record LocalizeCall(
 
     /** Returns only the modules in the init container's image: the restore engine, common and the reader. */
     private static String classPath() {
-        return home(RestoreLocalize.class) + File.pathSeparator + home(ExitCode.class) + File.pathSeparator + home(SnapshotReport.class);
+        return home(RestoreLocalize.class)
+                + File.pathSeparator
+                + home(ExitCode.class)
+                + File.pathSeparator
+                + home(SnapshotReport.class);
     }
 
     private static Path home(Class<?> type) {

@@ -1,11 +1,10 @@
 package dev.rekindle.released;
 
-import dev.rekindle.common.process.ExitCode;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.bbolt.BboltFile;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.RestoreLocalize;
 import dev.rekindle.localize.receipt.Receipt;
 import dev.rekindle.testing.Command;
@@ -88,7 +87,11 @@ class DataDirectoryIT {
 
         CommandResult back = Command.java()
                 .with(List.of("--enable-native-access=ALL-UNNAMED", "-cp"))
-                .with(List.of(ClassPath.of(RestoreLocalize.class) + File.pathSeparator + ClassPath.of(ExitCode.class) + File.pathSeparator + ClassPath.of(BboltFile.class)))
+                .with(List.of(ClassPath.of(RestoreLocalize.class)
+                        + File.pathSeparator
+                        + ClassPath.of(ExitCode.class)
+                        + File.pathSeparator
+                        + ClassPath.of(BboltFile.class)))
                 .with(List.of(RestoreLocalize.class.getName(), "--token=" + SECOND, "--role=Rollback"))
                 .with(List.of("--termination-log=" + work.resolve("termination"), "--"))
                 .with(List.of("etcd", "--name=m", "--data-dir=" + data()))

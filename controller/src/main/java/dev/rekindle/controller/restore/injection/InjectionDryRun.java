@@ -1,11 +1,10 @@
 package dev.rekindle.controller.restore.injection;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.RestoreContext;
-
 import dev.rekindle.api.internal.OrderedRole;
 import dev.rekindle.api.internal.RestoreInjection;
 import dev.rekindle.controller.kube.ApiClients;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.restore.target.ExpectedPod;
 import dev.rekindle.controller.status.Problems.ApiUnreachable;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;

@@ -1,9 +1,8 @@
 package dev.rekindle.controller.restore.injection;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-
 import dev.rekindle.api.internal.OrderedRole;
 import dev.rekindle.api.internal.RestoreInjectionSpec;
+import dev.rekindle.controller.restore.state.InjectedPod;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;

@@ -1,7 +1,5 @@
 package dev.rekindle.controller.restore.injection;
 
-import dev.rekindle.controller.restore.state.RestoreContext;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.OrderedPod;
 import dev.rekindle.api.internal.OrderedRole;
@@ -11,6 +9,7 @@ import dev.rekindle.api.internal.RestoreInjectionSpec;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.Role;
+import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.restore.state.RestoreContext.RestoreOwnership;
 import dev.rekindle.controller.restore.target.ExpectedPod.QuorumProbe;
 import dev.rekindle.controller.restore.target.ObservedTarget;

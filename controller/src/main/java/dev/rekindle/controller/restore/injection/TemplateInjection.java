@@ -1,14 +1,13 @@
 package dev.rekindle.controller.restore.injection;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.RestoreContext;
-
 import dev.rekindle.api.internal.OrderedRole;
 import dev.rekindle.api.internal.RestoreInjection;
 import dev.rekindle.api.internal.RestoreInjectionSpec;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.InjectionWay;
 import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.restore.target.Targets.TargetReference;

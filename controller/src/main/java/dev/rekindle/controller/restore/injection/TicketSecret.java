@@ -1,11 +1,10 @@
 package dev.rekindle.controller.restore.injection;
 
-import dev.rekindle.controller.restore.state.MemberPodState;
-import dev.rekindle.controller.restore.state.RestoreContext;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.source.IssuedTicket;
+import dev.rekindle.controller.restore.state.MemberPodState;
+import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.restore.state.RestoreContext.RestoreOwnership;
 import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
 import dev.rekindle.controller.status.ProblemException;

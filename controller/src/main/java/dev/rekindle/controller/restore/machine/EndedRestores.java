@@ -1,18 +1,17 @@
 package dev.rekindle.controller.restore.machine;
 
-import dev.rekindle.controller.restore.rollback.ArchivePods;
-import dev.rekindle.controller.restore.state.ArchiveReports;
-import dev.rekindle.controller.restore.rollback.DeleteArchivesStep;
-import dev.rekindle.controller.restore.state.MemberData;
-import dev.rekindle.controller.restore.rollback.OtherRestores;
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-import dev.rekindle.controller.restore.rollback.UndoPolicy;
-import dev.rekindle.controller.restore.rollback.UndoStep;
-
 import dev.rekindle.api.restore.ArchiveReport;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.ExistingData;
+import dev.rekindle.controller.restore.rollback.ArchivePods;
+import dev.rekindle.controller.restore.rollback.DeleteArchivesStep;
+import dev.rekindle.controller.restore.rollback.OtherRestores;
+import dev.rekindle.controller.restore.rollback.UndoPolicy;
+import dev.rekindle.controller.restore.rollback.UndoStep;
+import dev.rekindle.controller.restore.state.ArchiveReports;
+import dev.rekindle.controller.restore.state.MemberData;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

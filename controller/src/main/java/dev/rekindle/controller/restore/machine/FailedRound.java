@@ -1,8 +1,7 @@
 package dev.rekindle.controller.restore.machine;
 
-import dev.rekindle.controller.restore.steps.EndingRestore;
-
 import dev.rekindle.api.Reason;
+import dev.rekindle.controller.restore.steps.EndingRestore;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import dev.rekindle.controller.status.Problems.ApiRejection;

@@ -1,11 +1,10 @@
 package dev.rekindle.controller.restore.preflight;
 
-import dev.rekindle.common.names.MetadataKeys;
-
 import static dev.rekindle.controller.restore.preflight.PreflightFindings.at;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.RestoreInjection;
+import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.controller.restore.preflight.PreflightFindings.Blocker;
 import dev.rekindle.controller.restore.target.ExpectedPod;
 import dev.rekindle.controller.status.Problems.ApiUnreachable;

@@ -1,26 +1,21 @@
 package dev.rekindle.controller.restore.rollback;
 
-import dev.rekindle.common.ticket.OutputLine;
-import dev.rekindle.common.ticket.OutputLine.TextField;
-import dev.rekindle.common.ticket.OutputLine.NumberField;
-
-import dev.rekindle.controller.restore.state.ArchiveReports;
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.trial.TrialPod;
-import dev.rekindle.controller.restore.trial.TrialState;
-import dev.rekindle.controller.restore.trial.TrialStep;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.ArchiveReport;
 import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.common.ticket.OutputLine;
 import dev.rekindle.controller.kube.PodStartProblem;
-import dev.rekindle.controller.restore.state.InjectedPod.InitContainerResult;
 import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
+import dev.rekindle.controller.restore.state.ArchiveReports;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.target.DataVolume.DataMount;
+import dev.rekindle.controller.restore.trial.TrialPod;
 import dev.rekindle.controller.restore.trial.TrialPod.MemberVolume;
+import dev.rekindle.controller.restore.trial.TrialState;
+import dev.rekindle.controller.restore.trial.TrialStep;
 import dev.rekindle.controller.restore.trial.TrialStep.TrialPods;
 import dev.rekindle.controller.restore.trial.TrialStep.TrialTimeouts;
-import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

@@ -1,20 +1,19 @@
 package dev.rekindle.controller.restore.rollback;
 
-import dev.rekindle.controller.restore.state.ArchiveReports;
-import dev.rekindle.controller.restore.steps.BackupBeforeStep;
-import dev.rekindle.controller.restore.state.MemberConnector;
-import dev.rekindle.controller.restore.state.MemberData;
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-
 import dev.rekindle.api.restore.AftermathReport;
 import dev.rekindle.api.restore.ArchiveReport;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.controller.restore.rollback.ArchivePods.Outcome;
-import dev.rekindle.controller.restore.state.MemberPodState.MemberState;
 import dev.rekindle.controller.restore.rollback.RollbackProgress.OldClusterCheck;
+import dev.rekindle.controller.restore.state.ArchiveReports;
+import dev.rekindle.controller.restore.state.MemberConnector;
+import dev.rekindle.controller.restore.state.MemberData;
+import dev.rekindle.controller.restore.state.MemberPodState.MemberState;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.steps.BackupBeforeStep;
 import dev.rekindle.controller.status.ProblemException;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;

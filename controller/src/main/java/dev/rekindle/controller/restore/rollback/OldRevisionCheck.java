@@ -1,18 +1,14 @@
 package dev.rekindle.controller.restore.rollback;
 
-import dev.rekindle.common.ticket.OutputLine;
-import dev.rekindle.common.ticket.OutputLine.TextField;
-import dev.rekindle.common.ticket.OutputLine.NumberField;
-
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.MemberConnector;
-import dev.rekindle.controller.restore.state.RestoreContext;
-
 import com.google.protobuf.ByteString;
 import dev.rekindle.api.restore.AftermathReport;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.etcd.RangeQuery;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.MemberConnector;
+import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
@@ -61,7 +57,9 @@ final class OldRevisionCheck {
     private static long archivedRevision(RestoreContext context) {
         return context.pods()
                 .filter(pod -> InjectedPod.isRollbackPod(pod, context.token()))
-                .mapToLong(pod -> InjectedPod.lastLine(pod).number(NumberField.OLD_REVISION).orElse(0L))
+                .mapToLong(pod -> InjectedPod.lastLine(pod)
+                        .number(NumberField.OLD_REVISION)
+                        .orElse(0L))
                 .max()
                 .orElse(0);
     }

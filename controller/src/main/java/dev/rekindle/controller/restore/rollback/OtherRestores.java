@@ -1,14 +1,13 @@
 package dev.rekindle.controller.restore.rollback;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.MemberData;
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.state.RestoreStatusStore;
-
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.controller.kube.PagedList;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.MemberData;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.controller.restore.target.Targets;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;

@@ -1,15 +1,14 @@
 package dev.rekindle.controller.restore.rollback;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.MemberPodState;
-import dev.rekindle.controller.restore.state.RestoreContext;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.restore.Role;
 import dev.rekindle.api.restore.Rollback;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.MemberPodState;
 import dev.rekindle.controller.restore.state.MemberPodState.MemberState;
+import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
 import java.util.stream.Stream;
 

@@ -1,17 +1,16 @@
 package dev.rekindle.controller.restore.rollback;
 
-import dev.rekindle.controller.restore.steps.AwaitInitContainersStep;
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.MemberConnector;
-import dev.rekindle.controller.restore.state.MemberPodState;
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.state.RestoredMemberBuilder;
-
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.etcd.MemberStatus;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.MemberConnector;
+import dev.rekindle.controller.restore.state.MemberPodState;
 import dev.rekindle.controller.restore.state.MemberPodState.MemberState;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoredMemberBuilder;
+import dev.rekindle.controller.restore.steps.AwaitInitContainersStep;
 import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
 import dev.rekindle.controller.restore.target.ObservedTarget.PodManagement;
 import dev.rekindle.controller.status.ProblemException;

@@ -1,16 +1,15 @@
 package dev.rekindle.controller.restore.rollback;
 
-import dev.rekindle.controller.restore.state.ArchiveReports;
-import dev.rekindle.controller.restore.state.MemberData;
-import dev.rekindle.controller.restore.state.MemberPodState;
-import dev.rekindle.controller.restore.state.RestoreContext;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.AftermathReport;
 import dev.rekindle.api.restore.ArchiveReport;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.RestorePhase;
+import dev.rekindle.controller.restore.state.ArchiveReports;
+import dev.rekindle.controller.restore.state.MemberData;
+import dev.rekindle.controller.restore.state.MemberPodState;
 import dev.rekindle.controller.restore.state.MemberPodState.MemberState;
+import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
 import java.util.List;
 import java.util.Optional;

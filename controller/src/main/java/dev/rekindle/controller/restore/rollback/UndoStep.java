@@ -1,18 +1,5 @@
 package dev.rekindle.controller.restore.rollback;
 
-import dev.rekindle.common.ticket.OutputLine;
-import dev.rekindle.common.ticket.OutputLine.TextField;
-import dev.rekindle.common.ticket.OutputLine.NumberField;
-
-import dev.rekindle.controller.restore.state.ArchiveReports;
-import dev.rekindle.controller.restore.state.MemberConnector;
-import dev.rekindle.controller.restore.steps.PodRequests;
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-import dev.rekindle.controller.restore.state.RunningMembers;
-import dev.rekindle.controller.restore.steps.StopClientsStep;
-import dev.rekindle.controller.restore.state.TargetLock;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.ArchiveReport;
 import dev.rekindle.api.restore.EtcdRestore;
@@ -20,10 +7,20 @@ import dev.rekindle.api.restore.ExistingData;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.restore.UndoReport;
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.TextField;
 import dev.rekindle.controller.restore.rollback.ArchivePods.Outcome;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft.AftermathReports;
 import dev.rekindle.controller.restore.rollback.RollbackProgress.OldClusterCheck;
+import dev.rekindle.controller.restore.state.ArchiveReports;
+import dev.rekindle.controller.restore.state.MemberConnector;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft.AftermathReports;
+import dev.rekindle.controller.restore.state.RunningMembers;
+import dev.rekindle.controller.restore.state.TargetLock;
 import dev.rekindle.controller.restore.state.TargetLock.LockOutcome;
+import dev.rekindle.controller.restore.steps.PodRequests;
+import dev.rekindle.controller.restore.steps.StopClientsStep;
 import dev.rekindle.controller.status.StatusText;
 import java.time.Clock;
 import java.time.Instant;

@@ -24,11 +24,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Chooses the snapshot of a restore and issues tickets for pods to read it. Read-only and thread-safe. */
 public final class SnapshotSources {
@@ -233,5 +230,4 @@ public final class SnapshotSources {
          */
         record Unread(String why) implements SnapshotUser {}
     }
-
 }

@@ -1,7 +1,5 @@
 package dev.rekindle.controller.restore.source;
 
-import dev.rekindle.common.names.MetadataKeys;
-
 import static java.util.Objects.requireNonNullElse;
 
 import dev.rekindle.api.Condition;
@@ -28,6 +26,7 @@ import dev.rekindle.backup.lineage.AlternatingClusters;
 import dev.rekindle.backup.lineage.BackupSummary;
 import dev.rekindle.backup.lineage.RestoredClusters;
 import dev.rekindle.backup.lineage.RevisionRegression;
+import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.backup.DiscoveryLabels;
 import dev.rekindle.controller.destination.Destinations;

@@ -1,8 +1,5 @@
 package dev.rekindle.controller.restore.source;
 
-import dev.rekindle.common.ticket.TicketContent;
-import dev.rekindle.common.ticket.TicketFile;
-
 import dev.rekindle.api.EtcdAuth;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
@@ -14,6 +11,8 @@ import dev.rekindle.api.restore.HashCheck;
 import dev.rekindle.backup.encoding.TicketValues;
 import dev.rekindle.backup.etcd.Login;
 import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.common.ticket.TicketContent;
+import dev.rekindle.common.ticket.TicketFile;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.etcd.EtcdLogins;
 import dev.rekindle.controller.kube.Secrets;
@@ -30,10 +29,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,11 +59,14 @@ final class TicketIssuer {
         ReadTicket ticket =
                 remoteTicket(destination, new ObjectKey(pinned.object().key()), pinned.version(), lifetime);
         values.putAll(TicketValues.of(ticket));
-        values.put(TicketFile.EXISTING_DATA, pinned.existingData() == ExistingData.ARCHIVE ? TicketFile.ARCHIVE : TicketFile.REFUSE);
+        values.put(
+                TicketFile.EXISTING_DATA,
+                pinned.existingData() == ExistingData.ARCHIVE ? TicketFile.ARCHIVE : TicketFile.REFUSE);
         values.put(TicketFile.BUMP_REVISION, pinned.bump());
         values.put(TicketFile.CLUSTER_TOKEN, pinned.token());
         values.putAll(passwordReset(restore, pinned));
-        return new IssuedTicket(values.files(),
+        return new IssuedTicket(
+                values.files(),
                 ticket.expires()
                         .map(end -> Duration.between(Instant.now(), end))
                         .orElse(lifetime));
@@ -82,7 +81,9 @@ final class TicketIssuer {
             values.put(TicketFile.ENCODING, TicketFile.PACKED);
         }
         if (!pinned.object().sha256().equals(SnapshotReports.UNKNOWN)) {
-            values.put(packed ? TicketFile.STORED_SHA256 : TicketFile.SHA256, pinned.object().sha256());
+            values.put(
+                    packed ? TicketFile.STORED_SHA256 : TicketFile.SHA256,
+                    pinned.object().sha256());
         }
         if (pinned.withoutHash()) {
             values.put(TicketFile.TRAILER, TicketFile.IGNORE);
@@ -117,7 +118,7 @@ final class TicketIssuer {
         }
         Login login = EtcdLogins.of(secrets.secret(
                 restore.getMetadata().getNamespace(), auth.secret().name()));
-        return login(login.user(),  EtcdPassword.hash(login.password(), pinned.token()));
+        return login(login.user(), EtcdPassword.hash(login.password(), pinned.token()));
     }
 
     /**
@@ -135,14 +136,19 @@ final class TicketIssuer {
         SecretValues before = SecretValues.of(ticket);
         Optional<String> user = text(before, TicketFile.LOGIN_USER);
         Optional<String> hash = text(before, TicketFile.LOGIN_HASH);
-        return text(before, TicketFile.CLUSTER_TOKEN).equals(Optional.of(pinned.token())) && user.isPresent() && hash.isPresent()
-                ? Optional.of(login(user.get(),  hash.get()))
+        return text(before, TicketFile.CLUSTER_TOKEN).equals(Optional.of(pinned.token()))
+                        && user.isPresent()
+                        && hash.isPresent()
+                ? Optional.of(login(user.get(), hash.get()))
                 : Optional.empty();
     }
 
-    private static TicketContent login(String user, String hash) { return new TicketContent().put(TicketFile.LOGIN_USER, user).put(TicketFile.LOGIN_HASH, hash); }
+    private static TicketContent login(String user, String hash) {
+        return new TicketContent().put(TicketFile.LOGIN_USER, user).put(TicketFile.LOGIN_HASH, hash);
+    }
 
-private static Optional<String> text(SecretValues values, TicketFile file) { return values.optional(file.fileName()).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    private static Optional<String> text(SecretValues values, TicketFile file) {
+        return values.optional(file.fileName()).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }
 
     /**

@@ -1,12 +1,8 @@
 package dev.rekindle.controller.restore.state;
 
-import dev.rekindle.common.ticket.OutputLine;
-import dev.rekindle.common.ticket.OutputLine.TextField;
-import dev.rekindle.common.ticket.OutputLine.NumberField;
-
 import dev.rekindle.api.restore.ArchiveReport;
 import dev.rekindle.api.restore.RestoredMember;
-import dev.rekindle.controller.restore.state.InjectedPod.InitContainerResult;
+import dev.rekindle.common.ticket.OutputLine;
 import dev.rekindle.controller.restore.state.MemberPodState.MemberState;
 import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -87,12 +83,7 @@ public final class ArchiveReports {
                 .flatMap(line -> line.setAside().stream())
                 .filter(one -> isPathOf(one.path(), name))
                 .limit(MAX_PER_MEMBER)
-                .map(one -> new ArchiveReport(
-                        pod,
-                        one.path(),
-                        Math.max(0, one.bytes()),
-                        KEPT,
-                        null))
+                .map(one -> new ArchiveReport(pod, one.path(), Math.max(0, one.bytes()), KEPT, null))
                 .toList();
     }
 

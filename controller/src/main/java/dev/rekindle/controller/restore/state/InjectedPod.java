@@ -1,28 +1,22 @@
 package dev.rekindle.controller.restore.state;
 
-import java.util.Locale;
-import java.util.stream.Stream;
-
-import dev.rekindle.common.ticket.OutputLine;
-import dev.rekindle.common.ticket.OutputLine.TextField;
-import dev.rekindle.common.ticket.OutputLine.NumberField;
-
-import dev.rekindle.common.process.ExitCode;
-
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rekindle.api.Reason;
+import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+import dev.rekindle.common.ticket.OutputLine.TextField;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the spec and status of the restore init container from a pod. */
@@ -126,17 +120,17 @@ public final class InjectedPod {
             Optional<String> clusterId,
             Optional<String> archive,
             OptionalLong elapsedMillis) {
-        
+
         private static final int MAX_MESSAGE_LENGTH = 1500;
-        
-/** Parses the termination message, and falls back to the exit code if it is unreadable. */
+
+        /** Parses the termination message, and falls back to the exit code if it is unreadable. */
         public static InitContainerResult of(ContainerStateTerminated end) {
-            OutputLine line = OutputLine.last(Optional.ofNullable(end.getMessage()).orElse(""));
+            OutputLine line =
+                    OutputLine.last(Optional.ofNullable(end.getMessage()).orElse(""));
             int exitCode = Optional.ofNullable(end.getExitCode()).orElse(-1);
             return new InitContainerResult(
                     exitCode,
-                    Reason.of(line.text(TextField.REASON))
-                            .orElse(exitCode == 0 ? Reason.RESTORED : Reason.INTERRUPTED),
+                    Reason.of(line.text(TextField.REASON)).orElse(exitCode == 0 ? Reason.RESTORED : Reason.INTERRUPTED),
                     line.isEmpty()
                             ? "it exited with " + exitCode + " ("
                                     + Optional.ofNullable(end.getReason()).orElse("no reason") + ") and left no message"
@@ -151,7 +145,8 @@ public final class InjectedPod {
          * Returns whether a retry cannot help: the snapshot is bad, the target is unsuitable, or the request is invalid.
          */
         boolean isPermanentFailure() {
-            return Stream.of(ExitCode.SNAPSHOT, ExitCode.TARGET, ExitCode.USAGE).anyMatch(code -> code.status() == exitCode);
+            return Stream.of(ExitCode.SNAPSHOT, ExitCode.TARGET, ExitCode.USAGE)
+                    .anyMatch(code -> code.status() == exitCode);
         }
 
         /** Puts the compared values between the cause and the next step, unless the message has them. */
@@ -166,14 +161,17 @@ public final class InjectedPod {
             String values = hasValues
                     ? ""
                     : names.stream()
-                            .flatMap(name -> text(line, name).map(value -> "; " + name.name().toLowerCase(Locale.ROOT) + " " + value).stream())
+                            .flatMap(name -> text(line, name)
+                                    .map(value -> "; " + name.name().toLowerCase(Locale.ROOT) + " " + value)
+                                    .stream())
                             .collect(Collectors.joining());
             int cause = message.contains("; ") ? message.indexOf("; ") : message.length();
             String text = message.substring(0, cause) + values + message.substring(cause);
             return text.length() <= MAX_MESSAGE_LENGTH ? text : text.substring(0, MAX_MESSAGE_LENGTH) + "…";
         }
 
-        private static Optional<String> text(OutputLine line, TextField name) { return Optional.of(line.text(name)).filter(value -> !value.isEmpty());
+        private static Optional<String> text(OutputLine line, TextField name) {
+            return Optional.of(line.text(name)).filter(value -> !value.isEmpty());
         }
     }
 }

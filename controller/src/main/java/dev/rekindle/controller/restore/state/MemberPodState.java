@@ -1,15 +1,10 @@
 package dev.rekindle.controller.restore.state;
 
-import dev.rekindle.controller.restore.state.RestoredMemberBuilder;
-
-import dev.rekindle.common.ticket.OutputLine;
-import dev.rekindle.common.ticket.OutputLine.TextField;
-import dev.rekindle.common.ticket.OutputLine.NumberField;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.restore.Role;
+import dev.rekindle.common.ticket.OutputLine.TextField;
 import dev.rekindle.controller.kube.PodOwners;
 import dev.rekindle.controller.kube.PodStartProblem;
 import dev.rekindle.controller.restore.state.InjectedPod.InitContainerResult;

@@ -244,7 +244,8 @@ public final class RestoreStatusDraft {
         }
 
         /** Sets the revision at which the old etcd serves again, or removes it. */
-        public static AftermathReport withRolledBackRevision(@Nullable AftermathReport before, @Nullable Long revision) {
+        public static AftermathReport withRolledBackRevision(
+                @Nullable AftermathReport before, @Nullable Long revision) {
             var report = before == null ? AftermathReportBuilder.builder() : AftermathReportBuilder.builder(before);
             return report.rolledBackRevision(revision).build();
         }

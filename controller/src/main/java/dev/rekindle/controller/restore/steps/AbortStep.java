@@ -1,20 +1,19 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.api.restore.PodRole;
+import dev.rekindle.controller.restore.injection.InjectionDryRun;
+import dev.rekindle.controller.restore.rollback.RollbackProgress.RollbackInstructions;
 import dev.rekindle.controller.restore.state.ClusterGuard;
 import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.injection.InjectionDryRun;
 import dev.rekindle.controller.restore.state.MemberData;
 import dev.rekindle.controller.restore.state.MemberPodState;
 import dev.rekindle.controller.restore.state.PodDeleter;
+import dev.rekindle.controller.restore.state.PodDeleter.GracePeriod;
 import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.restore.state.RestoreStep;
-
-import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.api.restore.PodRole;
-import dev.rekindle.controller.restore.state.PodDeleter.GracePeriod;
 import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
-import dev.rekindle.controller.restore.rollback.RollbackProgress.RollbackInstructions;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;

@@ -1,23 +1,21 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.common.ticket.OutputLine;
-import dev.rekindle.common.ticket.OutputLine.TextField;
-import dev.rekindle.common.ticket.OutputLine.NumberField;
-
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.MemberPodState;
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.state.RestoreStep;
-import dev.rekindle.controller.restore.state.RestoredMemberBuilder;
-
 import dev.rekindle.api.Progress;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.RestoredMember;
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+import dev.rekindle.common.ticket.OutputLine.TextField;
 import dev.rekindle.controller.kube.PodStartProblem;
+import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.controller.restore.state.InjectedPod.InitContainerResult;
+import dev.rekindle.controller.restore.state.MemberPodState;
 import dev.rekindle.controller.restore.state.MemberPodState.MemberState;
+import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft.AftermathReports;
+import dev.rekindle.controller.restore.state.RestoreStep;
 import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.state.RestoredMemberBuilder;
 import dev.rekindle.controller.status.RecordedTime;
 import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;

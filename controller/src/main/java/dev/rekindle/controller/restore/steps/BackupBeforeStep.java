@@ -1,13 +1,5 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.ArchiveReports;
-import dev.rekindle.controller.restore.state.MemberConnector;
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.injection.RestoreInjections;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-import dev.rekindle.controller.restore.state.RestoreStep;
-import dev.rekindle.controller.restore.state.RunningMembers;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.DeletionPolicy;
@@ -24,7 +16,14 @@ import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.controller.backup.BackupReconciler;
 import dev.rekindle.controller.backup.BeforeRestoreLabel;
 import dev.rekindle.controller.kube.PagedList;
+import dev.rekindle.controller.restore.injection.RestoreInjections;
+import dev.rekindle.controller.restore.state.ArchiveReports;
+import dev.rekindle.controller.restore.state.MemberConnector;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.state.RestoreStep;
 import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.state.RunningMembers;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems.ApiRejection;
 import dev.rekindle.controller.status.StatusText;

@@ -1,14 +1,5 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.ClusterGuard;
-import dev.rekindle.controller.restore.state.MemberConnector;
-import dev.rekindle.controller.restore.state.PodDeleter;
-import dev.rekindle.controller.restore.state.PodWatches;
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.injection.RestoreInjections;
-import dev.rekindle.controller.restore.state.RestoreStep;
-import dev.rekindle.controller.restore.state.RestoredMemberBuilder;
-
 import com.google.protobuf.ByteString;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.RestorePhase;
@@ -21,12 +12,20 @@ import dev.rekindle.backup.etcd.MemberList;
 import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.etcd.RangeQuery;
 import dev.rekindle.controller.etcd.InitialClusterFlag;
+import dev.rekindle.controller.restore.injection.RestoreInjections;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
+import dev.rekindle.controller.restore.state.ClusterGuard;
+import dev.rekindle.controller.restore.state.MemberConnector;
 import dev.rekindle.controller.restore.state.MemberPodState.MemberState;
-import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification.Hash;
+import dev.rekindle.controller.restore.state.PodDeleter;
 import dev.rekindle.controller.restore.state.PodDeleter.GracePeriod;
+import dev.rekindle.controller.restore.state.PodWatches;
+import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft.AftermathReports;
+import dev.rekindle.controller.restore.state.RestoreStep;
 import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.state.RestoredMemberBuilder;
+import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification.Hash;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.snapshot.RowChecksums;
 import io.fabric8.kubernetes.api.model.Pod;

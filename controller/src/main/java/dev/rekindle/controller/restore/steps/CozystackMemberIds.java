@@ -1,11 +1,10 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-
 import dev.rekindle.api.KnownOwner;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.controller.kube.PodOwners;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.restore.target.Targets.TargetReference;
 import dev.rekindle.controller.status.Problems.ApiRejection;

@@ -1,12 +1,11 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.ClusterGuard;
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.injection.RestoreInjections;
-import dev.rekindle.controller.restore.state.RestoreStep;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.RestoreInjection;
+import dev.rekindle.controller.restore.injection.RestoreInjections;
+import dev.rekindle.controller.restore.state.ClusterGuard;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStep;
 import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
 import dev.rekindle.controller.status.ProblemException;
 import java.util.Optional;

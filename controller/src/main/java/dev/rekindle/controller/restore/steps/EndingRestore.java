@@ -1,10 +1,9 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.schema.DurationText;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.status.StatusText;
 import java.time.Duration;
 import java.util.regex.Pattern;

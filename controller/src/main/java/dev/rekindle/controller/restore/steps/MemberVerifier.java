@@ -1,11 +1,5 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.common.ticket.OutputLine;
-import dev.rekindle.common.ticket.OutputLine.TextField;
-import dev.rekindle.common.ticket.OutputLine.NumberField;
-
-import dev.rekindle.controller.restore.state.InjectedPod;
-
 import com.google.protobuf.ByteString;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
@@ -13,7 +7,9 @@ import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.etcd.RangeQuery;
-import dev.rekindle.controller.restore.state.InjectedPod.InitContainerResult;
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification.Hash;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -166,7 +162,9 @@ public record MemberVerifier(ExpectedData expected, Optional<String> clusterId) 
             return InjectedPod.lastTermination(pod)
                     .map(ContainerStateTerminated::getMessage)
                     .map(OutputLine::last)
-                    .flatMap(line -> line.restoredHash().map(found -> new Hash(Long.parseLong(found.hash(), HEX), found.revision(), found.compactRevision()))
+                    .flatMap(line -> line.restoredHash()
+                            .map(found -> new Hash(
+                                    Long.parseLong(found.hash(), HEX), found.revision(), found.compactRevision()))
                             .map(hash -> new ExpectedData(hash.revision(), Optional.of(hash), keys(line))));
         }
 

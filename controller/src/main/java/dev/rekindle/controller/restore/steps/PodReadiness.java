@@ -1,7 +1,6 @@
 package dev.rekindle.controller.restore.steps;
 
 import dev.rekindle.controller.restore.state.RestoreContext;
-
 import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Probe;

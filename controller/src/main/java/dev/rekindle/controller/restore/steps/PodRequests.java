@@ -1,11 +1,10 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.RestoreContext;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.PodRequest;
 import dev.rekindle.api.restore.PodRole;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;

@@ -1,12 +1,11 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.injection.InjectionDryRun;
-import dev.rekindle.controller.restore.state.PodDeleter;
-import dev.rekindle.controller.restore.state.RestoreContext;
-
 import dev.rekindle.api.restore.InjectionWay;
+import dev.rekindle.controller.restore.injection.InjectionDryRun;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.PodDeleter;
 import dev.rekindle.controller.restore.state.PodDeleter.GracePeriod;
+import dev.rekindle.controller.restore.state.RestoreContext;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,5 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.injection.InjectionDryRun;
-import dev.rekindle.controller.restore.state.PodDeleter;
-import dev.rekindle.controller.restore.state.PodWatches;
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.injection.RestoreInjections;
-import dev.rekindle.controller.restore.state.RestoreStep;
-import dev.rekindle.controller.restore.injection.TemplateInjection;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.OrderedRole;
 import dev.rekindle.api.internal.RestoreInjection;
@@ -16,7 +7,15 @@ import dev.rekindle.api.restore.EtcdClusterTemplate;
 import dev.rekindle.api.restore.RestoreTarget.EtcdClusterTarget;
 import dev.rekindle.api.restore.Role;
 import dev.rekindle.api.restore.TargetMode;
+import dev.rekindle.controller.restore.injection.InjectionDryRun;
+import dev.rekindle.controller.restore.injection.RestoreInjections;
+import dev.rekindle.controller.restore.injection.TemplateInjection;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.PodDeleter;
 import dev.rekindle.controller.restore.state.PodDeleter.GracePeriod;
+import dev.rekindle.controller.restore.state.PodWatches;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStep;
 import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
 import dev.rekindle.controller.restore.target.Targets.RestoreLock;
 import dev.rekindle.controller.restore.target.Targets.TargetReference;

@@ -1,16 +1,15 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.PodWatches;
-import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.injection.RestoreInjections;
-import dev.rekindle.controller.restore.state.TargetLock;
 import dev.rekindle.controller.restore.injection.TemplateInjection;
 import dev.rekindle.controller.restore.injection.TicketSecret;
-
-import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.controller.restore.trial.TrialStep.TrialPods;
+import dev.rekindle.controller.restore.state.PodWatches;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.TargetLock;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.restore.target.Targets.TargetReference;
+import dev.rekindle.controller.restore.trial.TrialStep.TrialPods;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
 /**

@@ -1,11 +1,5 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.MemberData;
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-import dev.rekindle.controller.restore.state.RestoreStep;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
@@ -13,8 +7,13 @@ import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.restore.StopReport;
 import dev.rekindle.controller.restore.clients.PausableOwner;
 import dev.rekindle.controller.restore.clients.Stoppable;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.MemberData;
 import dev.rekindle.controller.restore.state.MemberPodState.MemberState;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft.AftermathReports;
+import dev.rekindle.controller.restore.state.RestoreStep;
 import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
 import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
 import dev.rekindle.controller.restore.target.Targets;

@@ -1,29 +1,27 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.common.ticket.OutputLine;
-import dev.rekindle.common.ticket.OutputLine.TextField;
-import dev.rekindle.common.ticket.OutputLine.NumberField;
-
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.MemberConnector;
-import dev.rekindle.controller.restore.state.MemberPodState;
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.state.RestoreStep;
-import dev.rekindle.controller.restore.state.RestoredMemberBuilder;
-import dev.rekindle.controller.restore.state.RestoreTimingsBuilder;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.backup.etcd.EtcdException;
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.NumberField;
+import dev.rekindle.common.ticket.OutputLine.TextField;
+import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.controller.restore.state.InjectedPod.InitContainerResult;
+import dev.rekindle.controller.restore.state.MemberConnector;
+import dev.rekindle.controller.restore.state.MemberPodState;
 import dev.rekindle.controller.restore.state.MemberPodState.MemberState;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft.AftermathReports;
+import dev.rekindle.controller.restore.state.RestoreStep;
+import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.state.RestoreTimingsBuilder;
+import dev.rekindle.controller.restore.state.RestoredMemberBuilder;
 import dev.rekindle.controller.restore.steps.MemberVerifier.ExpectedData;
 import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification;
 import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification.Hash;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft.AftermathReports;
-import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.Pod;

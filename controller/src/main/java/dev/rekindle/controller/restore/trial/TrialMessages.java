@@ -1,9 +1,8 @@
 package dev.rekindle.controller.restore.trial;
 
+import dev.rekindle.api.Reason;
 import dev.rekindle.controller.restore.state.ArchiveReports;
 import dev.rekindle.controller.restore.state.InjectedPod;
-
-import dev.rekindle.api.Reason;
 import dev.rekindle.controller.restore.trial.TrialPod.TrialVolumeSpace;
 import dev.rekindle.controller.status.StatusText;
 import dev.rekindle.snapshot.Sizes;

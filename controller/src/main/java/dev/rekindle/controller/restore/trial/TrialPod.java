@@ -1,17 +1,13 @@
 package dev.rekindle.controller.restore.trial;
 
+import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.common.ticket.OutputLine;
-import dev.rekindle.common.ticket.OutputLine.TextField;
 import dev.rekindle.common.ticket.OutputLine.NumberField;
-
+import dev.rekindle.controller.restore.injection.LocalizeContainer;
+import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
+import dev.rekindle.controller.restore.injection.TicketSecret;
 import dev.rekindle.controller.restore.rollback.ArchivePods;
 import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.injection.LocalizeContainer;
-import dev.rekindle.controller.restore.injection.TicketSecret;
-
-import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.controller.restore.state.InjectedPod.InitContainerResult;
-import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
 import dev.rekindle.controller.restore.state.RestoreContext.RestoreOwnership;
 import dev.rekindle.controller.restore.target.DataVolume;
 import dev.rekindle.controller.restore.target.DataVolume.DataMount;
@@ -305,14 +301,13 @@ public record TrialPod(
             for (OutputLine.Kept one : line.kept()) {
                 String name = one.name();
                 if (NAME.matcher(name).matches()) {
-                    kept.add(new ArchiveSize(
-                            name,
-                            one.bytes(),
-                            one.in().startsWith(".rekindle-")));
+                    kept.add(new ArchiveSize(name, one.bytes(), one.in().startsWith(".rekindle-")));
                 }
             }
             return Optional.of(new TrialVolumeSpace(
-                    line.number(NumberField.FREE_BYTES).orElse(0L), line.number(NumberField.RESERVED_BYTES).orElse(0L), kept));
+                    line.number(NumberField.FREE_BYTES).orElse(0L),
+                    line.number(NumberField.RESERVED_BYTES).orElse(0L),
+                    kept));
         }
 
         long needed(long snapshot) {

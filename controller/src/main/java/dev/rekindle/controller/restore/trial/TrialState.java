@@ -1,13 +1,9 @@
 package dev.rekindle.controller.restore.trial;
 
-import dev.rekindle.common.ticket.OutputLine;
-import dev.rekindle.common.ticket.OutputLine.TextField;
-import dev.rekindle.common.ticket.OutputLine.NumberField;
-
-import dev.rekindle.controller.restore.state.InjectedPod;
-
 import dev.rekindle.api.Reason;
+import dev.rekindle.common.ticket.OutputLine;
 import dev.rekindle.controller.kube.PodStartProblem;
+import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.controller.restore.state.InjectedPod.InitContainerResult;
 import dev.rekindle.controller.restore.trial.TrialStep.TrialTimeouts;
 import io.fabric8.kubernetes.api.model.ContainerState;
@@ -73,8 +69,7 @@ public sealed interface TrialState {
             return new Failed(Reason.IMAGE_PULL_FAILED, kubernetes + "; " + WRONG_ARCHITECTURE);
         }
         InitContainerResult result = InitContainerResult.of(end);
-        boolean hasMessage =
-                !OutputLine.last(String.valueOf(end.getMessage())).isEmpty();
+        boolean hasMessage = !OutputLine.last(String.valueOf(end.getMessage())).isEmpty();
         return new Failed(result.reason(), hasMessage ? result.message() : kubernetes);
     }
 

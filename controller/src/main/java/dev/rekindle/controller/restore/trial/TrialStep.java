@@ -1,31 +1,27 @@
 package dev.rekindle.controller.restore.trial;
 
-import dev.rekindle.common.ticket.OutputLine;
-import dev.rekindle.common.ticket.OutputLine.TextField;
-import dev.rekindle.common.ticket.OutputLine.NumberField;
-
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.MemberConnector;
-import dev.rekindle.controller.restore.state.PodDeleter;
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.injection.RestoreInjections;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-import dev.rekindle.controller.restore.state.RestoreStep;
-import dev.rekindle.controller.restore.state.RunningMembers;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.PreflightReport;
+import dev.rekindle.common.ticket.OutputLine;
+import dev.rekindle.common.ticket.OutputLine.TextField;
 import dev.rekindle.controller.kube.PodStartProblem;
-import dev.rekindle.controller.restore.state.InjectedPod.InitContainerResult;
 import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
+import dev.rekindle.controller.restore.injection.RestoreInjections;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.MemberConnector;
+import dev.rekindle.controller.restore.state.PodDeleter;
 import dev.rekindle.controller.restore.state.PodDeleter.GracePeriod;
+import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.restore.state.RestoreContext.RestoreOwnership;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.state.RestoreStep;
 import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.state.RunningMembers;
 import dev.rekindle.controller.restore.state.RunningMembers.Responders;
+import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.controller.restore.trial.TrialPod.MemberVolume;
 import dev.rekindle.controller.restore.trial.TrialPod.TrialVolumeSpace;
-import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.controller.status.Problems.ApiRejection;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -118,7 +114,8 @@ public final class TrialStep implements RestoreStep {
                 .toList();
     }
 
-    public static TrialPod trial(RestoreContext context, Pod member, LocalizeImages images, Optional<MemberVolume> volume) {
+    public static TrialPod trial(
+            RestoreContext context, Pod member, LocalizeImages images, Optional<MemberVolume> volume) {
         return new TrialPod(
                 context.restore(), member, context.target().container(), pullSecrets(context), images, volume);
     }

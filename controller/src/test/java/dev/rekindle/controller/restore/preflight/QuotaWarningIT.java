@@ -2,16 +2,16 @@ package dev.rekindle.controller.restore.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.request.Acceptance;
 import dev.rekindle.localize.request.Content;
 import dev.rekindle.localize.request.ExistingData;
 import dev.rekindle.localize.request.MemberPlan;
 import dev.rekindle.localize.request.Ownership;
 import dev.rekindle.localize.request.Progress;
-import dev.rekindle.localize.restore.Restore;
 import dev.rekindle.localize.request.RestoreRequest;
 import dev.rekindle.localize.request.Target;
-import dev.rekindle.localize.disk.PosixDisk;
+import dev.rekindle.localize.restore.Restore;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdApiException;

@@ -1,15 +1,14 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.controller.restore.rollback.RollbackProgress.RollbackInstructions;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdCluster;

@@ -1,11 +1,10 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.ClusterGuard;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.internal.BootstrapGuard;
 import dev.rekindle.api.internal.PodOwner;
+import dev.rekindle.controller.restore.state.ClusterGuard;
 import dev.rekindle.controller.restore.target.EtcdSettings;
 import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.restore.target.ObservedTarget.LayoutSource;

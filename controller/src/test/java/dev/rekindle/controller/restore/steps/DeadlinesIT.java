@@ -1,16 +1,15 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.injection.InjectionDryRun;
-import dev.rekindle.controller.restore.state.PodWatches;
-import dev.rekindle.controller.restore.machine.RestoreStateMachine;
-import dev.rekindle.controller.restore.state.RestoreStatusStore;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.UndoReport;
+import dev.rekindle.controller.restore.injection.InjectionDryRun;
+import dev.rekindle.controller.restore.machine.RestoreStateMachine;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.PodWatches;
+import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;

@@ -1,10 +1,5 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.MemberConnector;
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,8 +19,12 @@ import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.member.MemberScan;
 import dev.rekindle.controller.LocalizeRun;
-import dev.rekindle.controller.restore.steps.CompleteStep.ClusterHealthCheck;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.MemberConnector;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.steps.CompleteStep.ClusterHealthCheck;
 import dev.rekindle.controller.restore.target.EtcdSettings;
 import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.restore.target.ObservedTarget.LayoutSource;

@@ -1,12 +1,5 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.PodWatches;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-import dev.rekindle.controller.restore.state.RestoreStatusStore;
-import dev.rekindle.controller.restore.state.EtcdRestoreStatusBuilder;
-import dev.rekindle.controller.restore.state.AftermathReportBuilder;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.ArchiveReport;
@@ -15,6 +8,12 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoredMember;
+import dev.rekindle.controller.restore.state.AftermathReportBuilder;
+import dev.rekindle.controller.restore.state.EtcdRestoreStatusBuilder;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.PodWatches;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;

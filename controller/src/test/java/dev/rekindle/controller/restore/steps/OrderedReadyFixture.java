@@ -1,12 +1,5 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.MemberConnector;
-import dev.rekindle.controller.restore.state.PodWatches;
-import dev.rekindle.controller.restore.machine.RestoreStateMachine;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-import dev.rekindle.controller.restore.state.RestoreStatusStore;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.internal.RestoreInjection;
@@ -22,12 +15,18 @@ import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.controller.restore.source.IssuedTicket;
 import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
-import dev.rekindle.controller.restore.trial.TrialStep.TrialTimeouts;
+import dev.rekindle.controller.restore.machine.RestoreStateMachine;
+import dev.rekindle.controller.restore.source.IssuedTicket;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.MemberConnector;
+import dev.rekindle.controller.restore.state.PodWatches;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.restore.target.Targets.RestoreLock;
+import dev.rekindle.controller.restore.trial.TrialStep.TrialTimeouts;
 import dev.rekindle.testing.EtcdCluster;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;

@@ -1,9 +1,8 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdVersion;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -1,7 +1,5 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.common.names.MetadataKeys;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.Reason;
@@ -12,8 +10,8 @@ import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.Role;
+import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.controller.restore.RestoreModule;
-import dev.rekindle.controller.restore.RestoreReconciler;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.restore.source.IssuedTicket;

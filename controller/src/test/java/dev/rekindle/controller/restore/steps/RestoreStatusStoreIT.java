@@ -1,14 +1,13 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-import dev.rekindle.controller.restore.state.RestoreStatusStore;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.kubernetes.ApiServer;

@@ -1,11 +1,5 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.PodWatches;
-import dev.rekindle.controller.restore.machine.RestoreStateMachine;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-import dev.rekindle.controller.restore.state.RestoreStatusStore;
-
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,6 +18,11 @@ import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.member.MemberScan;
 import dev.rekindle.controller.LocalizeRun;
+import dev.rekindle.controller.restore.machine.RestoreStateMachine;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.PodWatches;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.controller.restore.steps.MemberVerifier.ExpectedData;
 import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification;
 import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification.Hash;

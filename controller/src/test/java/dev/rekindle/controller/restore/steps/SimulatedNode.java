@@ -2,7 +2,6 @@ package dev.rekindle.controller.restore.steps;
 
 import dev.rekindle.controller.restore.trial.TrialPod;
 import dev.rekindle.controller.restore.trial.TrialState;
-
 import dev.rekindle.controller.restore.trial.TrialStep.TrialTimeouts;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;

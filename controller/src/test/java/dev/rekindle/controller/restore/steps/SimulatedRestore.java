@@ -1,11 +1,5 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.MemberConnector;
-import dev.rekindle.controller.restore.state.PodWatches;
-import dev.rekindle.controller.restore.machine.RestoreStateMachine;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-import dev.rekindle.controller.restore.state.RestoreStatusStore;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.Reason;
@@ -21,10 +15,15 @@ import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
+import dev.rekindle.controller.restore.machine.RestoreStateMachine;
 import dev.rekindle.controller.restore.source.IssuedTicket;
-import dev.rekindle.controller.restore.trial.TrialStep.TrialTimeouts;
+import dev.rekindle.controller.restore.state.MemberConnector;
+import dev.rekindle.controller.restore.state.PodWatches;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.restore.target.Targets;
+import dev.rekindle.controller.restore.trial.TrialStep.TrialTimeouts;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.Await;
 import io.fabric8.kubernetes.api.model.Pod;

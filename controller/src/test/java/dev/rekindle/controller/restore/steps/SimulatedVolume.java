@@ -1,7 +1,6 @@
 package dev.rekindle.controller.restore.steps;
 
 import dev.rekindle.controller.restore.state.InjectedPod;
-
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;

@@ -1,15 +1,14 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-import dev.rekindle.controller.restore.state.RestoreStatusStore;
-import dev.rekindle.controller.restore.state.TargetLock;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.state.RestoreStatusStore;
+import dev.rekindle.controller.restore.state.TargetLock;
 import dev.rekindle.controller.restore.state.TargetLock.LockOutcome;
 import dev.rekindle.controller.restore.target.Targets.RestoreLock;
 import dev.rekindle.testing.EtcdProcess;

@@ -1,10 +1,5 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.injection.RestoreInjections;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-import dev.rekindle.controller.restore.injection.TemplateInjection;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.internal.OrderedRole;
@@ -14,6 +9,10 @@ import dev.rekindle.api.internal.RestoreInjectionSpec;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.InjectionWay;
 import dev.rekindle.api.restore.PreflightReport;
+import dev.rekindle.controller.restore.injection.RestoreInjections;
+import dev.rekindle.controller.restore.injection.TemplateInjection;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.restore.target.ExpectedPod;
 import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.restore.target.Targets;

@@ -1,13 +1,12 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.PodWatches;
-import dev.rekindle.controller.restore.machine.RestoreStateMachine;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
+import dev.rekindle.controller.restore.machine.RestoreStateMachine;
+import dev.rekindle.controller.restore.state.PodWatches;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;

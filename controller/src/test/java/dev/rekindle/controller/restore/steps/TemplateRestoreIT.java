@@ -1,16 +1,15 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.PodWatches;
-import dev.rekindle.controller.restore.machine.RestoreStateMachine;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.RestoreInjection;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
+import dev.rekindle.controller.restore.machine.RestoreStateMachine;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.PodWatches;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;

@@ -1,11 +1,5 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.PodWatches;
-import dev.rekindle.controller.restore.state.RestoreContext;
-import dev.rekindle.controller.restore.injection.RestoreInjections;
-import dev.rekindle.controller.restore.machine.RestoreStateMachine;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.Reason;
@@ -13,6 +7,11 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
+import dev.rekindle.controller.restore.injection.RestoreInjections;
+import dev.rekindle.controller.restore.machine.RestoreStateMachine;
+import dev.rekindle.controller.restore.state.PodWatches;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;

@@ -1,11 +1,10 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.trial.TrialMessages;
-import dev.rekindle.controller.restore.trial.TrialPod;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.controller.restore.trial.TrialMessages;
+import dev.rekindle.controller.restore.trial.TrialPod;
 import dev.rekindle.controller.restore.trial.TrialPod.MemberVolume;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;

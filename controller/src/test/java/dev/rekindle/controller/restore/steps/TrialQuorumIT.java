@@ -1,10 +1,9 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.state.PodWatches;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.RestorePhase;
+import dev.rekindle.controller.restore.state.PodWatches;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdVersion;

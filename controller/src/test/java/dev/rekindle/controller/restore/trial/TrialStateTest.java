@@ -1,10 +1,9 @@
 package dev.rekindle.controller.restore.trial;
 
-import dev.rekindle.controller.restore.steps.SimulatedNode;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.Reason;
+import dev.rekindle.controller.restore.steps.SimulatedNode;
 import dev.rekindle.controller.restore.trial.TrialStep.TrialTimeouts;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.kubectl.cluster.EtcdRef;
-import dev.rekindle.kubectl.terminal.Invocation;
-import dev.rekindle.kubectl.terminal.Subcommand;
 import dev.rekindle.kubectl.operation.BackupRequest;
 import dev.rekindle.kubectl.operation.ResourceNames;
 import dev.rekindle.kubectl.operation.ResourceRef;
+import dev.rekindle.kubectl.terminal.Invocation;
+import dev.rekindle.kubectl.terminal.Subcommand;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

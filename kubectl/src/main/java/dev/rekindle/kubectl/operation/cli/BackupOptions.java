@@ -1,13 +1,11 @@
 package dev.rekindle.kubectl.operation.cli;
 
-import dev.rekindle.common.text.ShellWord;
-
 import static java.util.Objects.requireNonNullElse;
 
 import dev.rekindle.api.schedule.BackupTemplate;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.common.text.ShellWord;
 import dev.rekindle.kubectl.cluster.EtcdRef;
-import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.operation.BackupRequest;
 import dev.rekindle.kubectl.operation.DestinationChoice;
 import dev.rekindle.kubectl.operation.NamespaceClient;

@@ -2,13 +2,13 @@ package dev.rekindle.kubectl.operation.cli;
 
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
-import dev.rekindle.kubectl.terminal.Invocation;
-import dev.rekindle.kubectl.terminal.Subcommand;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.OperationState;
 import dev.rekindle.kubectl.operation.ResourceRef;
 import dev.rekindle.kubectl.operation.Restores;
+import dev.rekindle.kubectl.terminal.Invocation;
+import dev.rekindle.kubectl.terminal.Subcommand;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,14 +1,12 @@
 package dev.rekindle.kubectl.operation.cli;
 
-import dev.rekindle.common.text.ShellWord;
-
-import dev.rekindle.kubectl.cluster.Cluster;
-import dev.rekindle.kubectl.terminal.Console;
-import dev.rekindle.kubectl.terminal.Invocation;
-import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.common.text.ShellWord;
+import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.NamespaceClient;
+import dev.rekindle.kubectl.terminal.Console;
+import dev.rekindle.kubectl.terminal.Invocation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.util.ArrayList;

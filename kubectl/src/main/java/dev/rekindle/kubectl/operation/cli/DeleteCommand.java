@@ -2,11 +2,11 @@ package dev.rekindle.kubectl.operation.cli;
 
 import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.backup.EtcdBackup;
+import dev.rekindle.kubectl.operation.Deletion;
+import dev.rekindle.kubectl.operation.ResourceRef;
 import dev.rekindle.kubectl.terminal.Console;
 import dev.rekindle.kubectl.terminal.Invocation;
 import dev.rekindle.kubectl.terminal.Subcommand;
-import dev.rekindle.kubectl.operation.Deletion;
-import dev.rekindle.kubectl.operation.ResourceRef;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.rekindle.kubectl.operation.cli;
 
-import dev.rekindle.kubectl.terminal.Console;
-import dev.rekindle.kubectl.terminal.Invocation;
-import dev.rekindle.kubectl.terminal.Subcommand;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.DestinationChoice;
 import dev.rekindle.kubectl.operation.NamespaceClient;
 import dev.rekindle.kubectl.operation.NamespaceEnabling;
 import dev.rekindle.kubectl.operation.ResourceNames;
+import dev.rekindle.kubectl.terminal.Console;
+import dev.rekindle.kubectl.terminal.Invocation;
+import dev.rekindle.kubectl.terminal.Subcommand;
 import io.fabric8.kubernetes.api.model.KubernetesListBuilder;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

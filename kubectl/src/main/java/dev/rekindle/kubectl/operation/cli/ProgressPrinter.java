@@ -1,9 +1,9 @@
 package dev.rekindle.kubectl.operation.cli;
 
 import dev.rekindle.kubectl.cluster.Cluster;
-import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.operation.OperationState;
 import dev.rekindle.kubectl.operation.ResourceFollower;
+import dev.rekindle.kubectl.terminal.Text;
 import java.time.Duration;
 import java.util.function.Consumer;
 

@@ -2,10 +2,10 @@ package dev.rekindle.kubectl.operation.cli;
 
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.kubectl.terminal.Invocation;
-import dev.rekindle.kubectl.terminal.Subcommand;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.ResourceRef;
+import dev.rekindle.kubectl.terminal.Invocation;
+import dev.rekindle.kubectl.terminal.Subcommand;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -2,12 +2,12 @@ package dev.rekindle.kubectl.operation.cli;
 
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestoreTarget.EtcdClusterTarget;
-import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.OperationState;
 import dev.rekindle.kubectl.operation.ResourceFollower;
 import dev.rekindle.kubectl.operation.ResourceRef;
+import dev.rekindle.kubectl.terminal.Text;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.Optional;

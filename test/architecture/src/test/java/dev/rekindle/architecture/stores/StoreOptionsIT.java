@@ -1,7 +1,5 @@
 package dev.rekindle.architecture.stores;
 
-import dev.rekindle.common.process.ExitCode;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchIllegalArgumentException;
@@ -14,6 +12,7 @@ import dev.rekindle.backup.encoding.TicketValues;
 import dev.rekindle.cli.Rekindle;
 import dev.rekindle.cli.terminal.Streams;
 import dev.rekindle.cli.terminal.Streams.Screen;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.RestoreLocalize;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
@@ -174,7 +173,13 @@ class StoreOptionsIT {
         Command.java()
                 .with(List.of(
                         "--limit-modules=java.base", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED"))
-                .with(List.of("-cp", home(RestoreLocalize.class) + File.pathSeparator + home(ExitCode.class) + File.pathSeparator + home(SnapshotReport.class)))
+                .with(List.of(
+                        "-cp",
+                        home(RestoreLocalize.class)
+                                + File.pathSeparator
+                                + home(ExitCode.class)
+                                + File.pathSeparator
+                                + home(SnapshotReport.class)))
                 .with(List.of(RestoreLocalize.class.getName()))
                 .with(memberArguments(mount(ticket(url)), data))
                 .run()
@@ -276,7 +281,8 @@ class StoreOptionsIT {
                     .filter(found -> BackupKeys.isSnapshot(found.key()))
                     .findFirst()
                     .orElseThrow();
-            return TicketValues.of(store.ticket(object.key(), object.version(), Duration.ofMinutes(10))).files();
+            return TicketValues.of(store.ticket(object.key(), object.version(), Duration.ofMinutes(10)))
+                    .files();
         }
     }
 

@@ -125,7 +125,8 @@ class EncodedRoundTripIT {
     private Path ticket(Path directory, BackupKeys keys) throws IOException {
         try (FileStore store = FileStore.open(directory)) {
             Manifest manifest = ManifestJson.read(store.path(keys.manifest()));
-            var values = TicketValues.of(manifest, KeyCheck.dataKey(manifest, List.of(ESCROW))).files();
+            var values = TicketValues.of(manifest, KeyCheck.dataKey(manifest, List.of(ESCROW)))
+                    .files();
             assertThat(values).containsKey("sha256");
             return LocalizeCall.writeTicket(work.resolve("ticket"), store.path(keys.object()), values);
         }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rekindle.engine.InProcessRestore;
-import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.failure.Failure;
 import dev.rekindle.localize.failure.Reason;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.testing.BboltCli;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdProcess;
