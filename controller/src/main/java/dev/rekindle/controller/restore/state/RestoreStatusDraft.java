@@ -17,7 +17,6 @@ import dev.rekindle.api.restore.RestoreTimings;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
-import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification;
 import dev.rekindle.controller.status.Conditions;
 import dev.rekindle.controller.status.StatusText;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -236,10 +235,10 @@ public final class RestoreStatusDraft {
 
         /** Adds what a verified member reported. */
         public static AftermathReport withVerifiedMember(
-                @Nullable AftermathReport before, MemberVerification.Passed verified) {
+                @Nullable AftermathReport before, long clusterId, long revision) {
             var report = before == null ? AftermathReportBuilder.builder() : AftermathReportBuilder.builder(before);
-            return report.clusterId(Long.toHexString(verified.clusterId()))
-                    .revision(verified.revision())
+            return report.clusterId(Long.toHexString(clusterId))
+                    .revision(revision)
                     .build();
         }
 

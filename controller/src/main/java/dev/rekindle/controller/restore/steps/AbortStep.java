@@ -3,7 +3,6 @@ package dev.rekindle.controller.restore.steps;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.controller.restore.injection.InjectionDryRun;
-import dev.rekindle.controller.restore.rollback.RollbackProgress.RollbackInstructions;
 import dev.rekindle.controller.restore.state.ClusterGuard;
 import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.controller.restore.state.MemberData;

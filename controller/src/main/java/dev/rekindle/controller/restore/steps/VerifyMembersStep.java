@@ -89,7 +89,8 @@ public final class VerifyMembersStep implements RestoreStep {
                                 .localizeMilliseconds(slowest)
                                 .build()));
         context.status()
-                .aftermath(AftermathReports.withVerifiedMember(context.status().aftermath(), first));
+                .aftermath(AftermathReports.withVerifiedMember(
+                        context.status().aftermath(), first.clusterId(), first.revision()));
         String message = "the restored members are verified; waiting for the cluster to reach its full size";
         context.draft().transition(RestorePhase.PROVING, Reason.RUNNING, message);
         return new StepResult.Done();

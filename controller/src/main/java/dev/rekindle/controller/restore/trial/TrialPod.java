@@ -6,7 +6,6 @@ import dev.rekindle.common.ticket.OutputLine.NumberField;
 import dev.rekindle.controller.restore.injection.LocalizeContainer;
 import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
 import dev.rekindle.controller.restore.injection.TicketSecret;
-import dev.rekindle.controller.restore.rollback.ArchivePods;
 import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.controller.restore.state.RestoreContext.RestoreOwnership;
 import dev.rekindle.controller.restore.target.DataVolume;
@@ -40,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds the pod that runs {@code restore-localize --role=Trial} on a member's node. It either reads the snapshot with
  * the ticket or measures the free space on the member's volume. {@code config/policy/controller-only.yaml} lets the
- * controller create only these two kinds of pod, and those of {@link ArchivePods}.
+ * controller create only these two kinds of pod, and those of {@code ArchivePods}.
  *
  * @param member an etcd pod that is running on the node
  * @param container the name of the etcd container
