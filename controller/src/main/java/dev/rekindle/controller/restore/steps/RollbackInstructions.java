@@ -91,7 +91,7 @@ public final class RollbackInstructions {
                 .toList();
         return context.target().layout() != OwnerLayout.OPERATOR_BARE_PODS
                         || missing.isEmpty()
-                        || alive.size() >= OldClusterCheck.quorum(context.size())
+                        || alive.size() > context.size() / 2
                 ? "its pods are recreated, and its old data comes back into service"
                 : "its operator creates no pod except " + first
                         + " until there is a quorum. Create another EtcdRestore, or bring the"
