@@ -50,13 +50,10 @@ public final class Targets {
         }
         if (target.owner() != null) {
             String container = target.owner().container();
-            Optional<KnownOwner> known = KnownOwner.of(reference.apiVersion(), reference.kind());
-            if (known.isPresent() && !target.roles().isEmpty()) {
-                throw new ProblemException(
-                        Reason.BAD_REQUEST,
-                        "the pods of " + reference.text()
-                                + " have random names, and all are restored; remove target.roles");
-            }
+            // Any kind is accepted with roles, as in the releases that knew no owner.
+            Optional<KnownOwner> known = target.roles().isEmpty()
+                    ? KnownOwner.of(reference.apiVersion(), reference.kind())
+                    : Optional.empty();
             if (known.isEmpty() && target.roles().isEmpty()) {
                 throw new ProblemException(
                         Reason.BAD_REQUEST,
