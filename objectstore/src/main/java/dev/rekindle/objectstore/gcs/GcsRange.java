@@ -1,5 +1,7 @@
 package dev.rekindle.objectstore.gcs;
 
+import dev.rekindle.objectstore.net.ResumingRange;
+
 import com.google.api.client.http.HttpHeaders;
 import com.google.api.client.http.HttpRequest;
 import com.google.api.client.http.HttpResponse;
@@ -20,40 +22,56 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads a range of one generation and resumes at the same byte after a lost connection. Verifies the store's checksum
- * if the whole object is read.
- */
-final class GcsRange implements ReadableByteChannel {
-    private static final int BUFFER = 64 * 1024;
-
-    private final GcsClient client;
+/** A range of one generation. Verifies the store's checksum if the whole object is read. */
+final class GcsRange extends ResumingRange {
+private final GcsClient client;
     private final ObjectKey key;
     private final long generation;
     private final Attempts attempts;
-    private final byte[] buffer = new byte[BUFFER];
+    
     private final CRC32C crc = new CRC32C();
     private final long begin;
     private final long end;
     private final Optional<Checksum> expected;
-    private long position;
-    private boolean open = true;
-    private @Nullable Download download;
+    
 
     private GcsRange(GcsClient client, ObjectKey key, long generation, Download first, ByteRange range) {
-        this.client = client;
+        super(client.location(key), range.offset()); this.client = client;
         this.key = key;
         this.generation = generation;
         this.attempts = client.retries().start("read", client.location(key));
         this.begin = range.offset();
-        this.position = range.offset();
+        
         this.end = range.offset() + Math.min(range.length(), first.total() - range.offset());
         this.expected = begin == 0 && end == first.total() ? first.checksum() : Optional.empty();
-        this.download = first;
+        begin(first);
     }
 
     /** An open response, with the object's size and checksum from its headers. */
-    private record Download(HttpResponse response, InputStream bytes, long total, Optional<Checksum> checksum) {}
+    private record Download(HttpResponse response, InputStream bytes, long total, Optional<Checksum> checksum) implements Body {
+@Override
+public int read(byte[] buffer, int max) throws IOException { return bytes.read(buffer, 0, max); }
+
+/** Closing the stream would drain it. */
+@Override
+public void abort() {
+try {
+response.disconnect();
+} catch (IOException _) {
+// The connection is discarded anyway.
+}
+}
+
+/** Keeps the connection for the next request. */
+@Override
+public void release() {
+try {
+bytes.close();
+} catch (IOException _) {
+abort();
+}
+}
+}
 
     /** Opens a range of at least one byte. */
     static GcsRange open(GcsClient client, ObjectKey key, long generation, ByteRange range)
@@ -65,83 +83,25 @@ final class GcsRange implements ReadableByteChannel {
     }
 
     @Override
-    public int read(ByteBuffer target) throws IOException {
-        if (!open) {
-            throw new ClosedChannelException();
-        }
-        if (position == end) {
-            verifyChecksum();
-            return -1;
-        }
-        if (!target.hasRemaining()) {
-            return 0;
-        }
-        while (true) {
-            try {
-                int read = readOnce((int) Math.min(Math.min(target.remaining(), BUFFER), end - position));
-                target.put(buffer, 0, read);
-                return read;
-            } catch (ObjectStoreException e) {
-                throw e;
-            } catch (IOException e) {
-                disconnect();
-                attempts.failed(GcsFailure.of(e));
-            }
-        }
-    }
+protected long end() { return end; }
 
-    @Override
-    public boolean isOpen() {
-        return open;
-    }
+@Override
+protected Body request() throws IOException { return download(client, key, generation, position(), end - position()); }
 
-    @Override
-    public void close() {
-        open = false;
-        disconnect();
-    }
+@Override
+protected void failed(IOException cause) throws ObjectStoreException { attempts.failed(GcsFailure.of(cause)); }
 
-    private int readOnce(int max) throws IOException {
-        Download current = download;
-        if (current == null) {
-            current = download(client, key, generation, position, end - position);
-            download = current;
-        }
-        int read = current.bytes().read(buffer, 0, max);
-        if (read <= 0) {
-            throw new IOException("it ended " + (end - position) + " bytes early");
-        }
-        crc.update(buffer, 0, read);
-        position += read;
-        attempts.progressed();
-        if (position == end) {
-            // The body is fully read, so the connection can be reused.
-            current.bytes().close();
-            download = null;
-        }
-        return read;
-    }
+@Override
+protected void received(byte[] bytes, int count) { crc.update(bytes, 0, count); attempts.progressed(); }
 
-    private void verifyChecksum() throws ObjectStoreException {
-        Checksum found = Checksum.crc32c(crc.getValue());
+@Override
+protected void verify() throws ObjectStoreException {
+Checksum found = Checksum.crc32c(crc.getValue());
         if (expected.isPresent() && !expected.get().equals(found)) {
             throw new ObjectStoreException(
                     Kind.UNAVAILABLE,
                     "cannot read " + client.location(key) + ": checksum mismatch: expected " + expected.get() + ", "
                             + found + " received (" + (end - begin) + " bytes); read it again");
-        }
-    }
-
-    /** Aborts the connection, because closing the stream would drain it. */
-    private void disconnect() {
-        Download current = download;
-        download = null;
-        if (current != null) {
-            try {
-                current.response().disconnect();
-            } catch (IOException _) {
-                // The connection is discarded anyway.
-            }
         }
     }
 
