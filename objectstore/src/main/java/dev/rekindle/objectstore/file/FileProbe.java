@@ -1,5 +1,7 @@
 package dev.rekindle.objectstore.file;
 
+import dev.rekindle.objectstore.ProbeRun;
+
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
@@ -25,66 +27,41 @@ import java.util.Set;
 
 /** Probes a directory with a temporary file. */
 final class FileProbe {
-    private static final byte[] CANARY = new byte[4096];
+    
 
     private final FileStore store;
     private final ObjectPrefix prefix;
-    private final List<Finding> findings = new ArrayList<>();
+    private final ProbeRun probe;
 
     FileProbe(FileStore store, ObjectPrefix prefix) {
-        this.store = store;
+        this.store = store; this.probe = new ProbeRun(store);
         this.prefix = prefix;
     }
 
     StoreProbe run() throws ObjectStoreException {
         ObjectKey key = StoreProbe.key(prefix);
-        Optional<StoredObject> stored = put(key);
+        Optional<StoredObject> stored = probe.put("a file was written, synced and published", () -> store.create(key, Metadata.NONE, ProbeRun.CANARY_BYTES));
         if (stored.isPresent()) {
             checkOperations(stored.get());
         }
-        findings.add(publicAccess());
-        return new StoreProbe(store.location(), findings, Optional.empty());
-    }
+        probe.add(publicAccess());
+        return probe.result(Optional.empty()); }
 
-    private Optional<StoredObject> put(ObjectKey key) {
-        try (Upload upload = store.create(key, Metadata.NONE, CANARY.length)) {
-            upload.write(ByteBuffer.wrap(CANARY));
-            StoredObject stored = upload.complete();
-            addFinding(Check.PUT, Verdict.GOOD, "a file was written, synced and published");
-            return Optional.of(stored);
-        } catch (ObjectStoreException e) {
-            addFinding(Check.PUT, Verdict.BAD, String.valueOf(e.getMessage()));
-            return Optional.empty();
-        }
-    }
-
-    private void checkOperations(StoredObject stored) {
-        attempt(
-                Check.HEAD,
-                "size and version are reported",
-                () -> store.head(stored.key()).orElseThrow());
-        attempt(Check.READ, "a range can be read", () -> read(stored));
-        attempt(Check.LIST, "the file is listed", () -> store.list(prefix));
+private void checkOperations(StoredObject stored) {
+probe.checkReads(stored, "size and version are reported");probe.attempt(Check.LIST, "the file is listed", () -> store.list(prefix));
         try (Upload second = store.create(stored.key(), Metadata.NONE, 1)) {
-            addFinding(Check.CREATE_ONLY, Verdict.BAD, "a write to an existing name was not rejected: " + second.key());
+            probe.add(Check.CREATE_ONLY, Verdict.BAD, "a write to an existing name was not rejected: " + second.key());
         } catch (ObjectStoreException e) {
             boolean refused = e.kind() == Kind.ALREADY_EXISTS;
-            addFinding(
+            probe.add(
                     Check.CREATE_ONLY,
                     refused ? Verdict.GOOD : Verdict.BAD,
                     refused ? "a write to an existing name is rejected" : String.valueOf(e.getMessage()));
         }
-        attempt(Check.DELETE, "the probe file was deleted", () -> {
+        probe.attempt(Check.DELETE, "the probe file was deleted", () -> {
             store.delete(stored.key(), stored.version());
             return stored;
         });
-    }
-
-    private int read(StoredObject stored) throws IOException {
-        try (ReadableByteChannel channel =
-                store.read(stored.key(), stored.version(), new ByteRange(CANARY.length - 1, 1))) {
-            return channel.read(ByteBuffer.allocate(1));
-        }
     }
 
     /**
@@ -105,21 +82,4 @@ final class FileProbe {
         }
     }
 
-    /** A store operation under test. */
-    private interface Attempt {
-        Object run() throws IOException;
     }
-
-    private void attempt(Check check, String good, Attempt attempt) {
-        try {
-            Object _ = attempt.run();
-            addFinding(check, Verdict.GOOD, good);
-        } catch (IOException e) {
-            addFinding(check, Verdict.BAD, String.valueOf(e.getMessage()));
-        }
-    }
-
-    private void addFinding(Check check, Verdict verdict, String detail) {
-        findings.add(new Finding(check, verdict, detail));
-    }
-}

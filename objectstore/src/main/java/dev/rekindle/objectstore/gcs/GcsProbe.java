@@ -1,5 +1,7 @@
 package dev.rekindle.objectstore.gcs;
 
+import dev.rekindle.objectstore.ProbeRun;
+
 import com.google.api.client.http.HttpResponse;
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.Checksum;
@@ -30,17 +32,17 @@ import java.util.UUID;
 
 /** Probes a bucket with temporary objects and checks its settings. */
 final class GcsProbe {
-    private static final byte[] CANARY = new byte[4096];
+    
     private static final Duration TOLERATED_SKEW = Duration.ofMinutes(5);
 
     private final GcsStore store;
     private final GcsClient client;
     private final ObjectPrefix prefix;
     private final InstantSource clock;
-    private final List<Finding> findings = new ArrayList<>();
+    private final ProbeRun probe;
 
     GcsProbe(GcsStore store, GcsClient client, ObjectPrefix prefix, InstantSource clock) {
-        this.store = store;
+        this.store = store; this.probe = new ProbeRun(store);
         this.client = client;
         this.prefix = prefix;
         this.clock = clock;
@@ -54,48 +56,33 @@ final class GcsProbe {
         }
         checkWrongChecksum(StoreProbe.key(prefix));
         Optional<Duration> skew = skew(key);
-        findings.add(clockFinding(skew));
-        findings.addAll(new BucketFindings(client).all());
-        findings.sort((a, b) -> a.check().compareTo(b.check()));
-        return new StoreProbe(store.location(), findings, skew);
-    }
+        probe.add(clockFinding(skew));
+        new BucketFindings(client).all().forEach(probe::add); return probe.result(skew); }
 
-    /** Starts two uploads to the same new key. The store must reject the second completion. */
+/** Starts two uploads to the same new key. The store must reject the second completion. */
     private Optional<StoredObject> put(ObjectKey key) {
-        try (Upload first = store.create(key, Metadata.NONE, CANARY.length);
-                Upload second = store.create(key, Metadata.NONE, CANARY.length)) {
-            first.write(ByteBuffer.wrap(CANARY));
-            second.write(ByteBuffer.wrap(CANARY));
-            StoredObject stored = first.complete();
-            addFinding(Check.PUT, Verdict.GOOD, "an object was written");
-            expectRejection(
-                    Check.CREATE_ONLY_PARTS, "the second of two concurrent uploads was rejected", second::complete);
-            return Optional.of(stored);
-        } catch (ObjectStoreException e) {
-            addFinding(Check.PUT, Verdict.BAD, String.valueOf(e.getMessage()));
-            return Optional.empty();
-        }
-    }
+        return probe.attempt(Check.PUT, "an object was written", () -> {
+try (Upload first = store.create(key, Metadata.NONE, ProbeRun.CANARY_BYTES); Upload second = store.create(key, Metadata.NONE, ProbeRun.CANARY_BYTES)) {
+first.write(ProbeRun.canary()); second.write(ProbeRun.canary());
+StoredObject stored = first.complete();
+expectRejection(Check.CREATE_ONLY_PARTS, "the second of two concurrent uploads was rejected", second::complete);
+return stored; } }); }
 
-    private void checkOperations(StoredObject stored) {
-        attempt(
-                Check.HEAD,
-                "size, generation and checksum are reported",
-                () -> store.head(stored.key()).orElseThrow());
-        attempt(Check.READ, "a range can be read", () -> read(stored.key(), stored.version()));
-        long other = Long.parseLong(stored.version().value()) + 1;
+private void checkOperations(StoredObject stored) {
+probe.checkReads(stored, "size, generation and checksum are reported");
+long other = Long.parseLong(stored.version().value()) + 1;
         expectRejection(
                 Check.PINNED_READ,
                 "a read of another generation is rejected",
-                () -> read(stored.key(), new ObjectVersion(String.valueOf(other))));
-        attempt(Check.LIST, "the object is listed", () -> store.list(prefix));
+                () -> probe.readLastByte(stored.key(), new ObjectVersion(String.valueOf(other))));
+        probe.attempt(Check.LIST, "the object is listed", () -> store.list(prefix));
         expectRejection(Check.CREATE_ONLY, "a write to an existing key is rejected", () -> {
-            try (Upload taken = store.create(stored.key(), Metadata.NONE, CANARY.length)) {
-                taken.write(ByteBuffer.wrap(CANARY));
+            try (Upload taken = store.create(stored.key(), Metadata.NONE, ProbeRun.CANARY_BYTES)) {
+                taken.write(ProbeRun.canary());
                 return taken.complete();
             }
         });
-        findings.add(checkDelete(stored));
+        probe.add(checkDelete(stored));
     }
 
     private Finding checkDelete(StoredObject stored) {
@@ -117,28 +104,22 @@ final class GcsProbe {
         try {
             ResumableSession session = ResumableSession.begin(client, request);
             try {
-                session.finish(ByteBuffer.wrap(CANARY), wrong);
+                session.finish(ProbeRun.canary(), wrong);
             } catch (ObjectStoreException e) {
                 session.cancel();
                 throw e;
             }
-            addFinding(
+            probe.add(
                     Check.CHECKSUM,
                     Verdict.WARNING,
                     "a wrong checksum is accepted; uploads are verified after they are published");
             store.delete(key, store.head(key).orElseThrow().version());
         } catch (ObjectStoreException e) {
             boolean refused = String.valueOf(e.getMessage()).endsWith(GcsErrors.DAMAGED);
-            addFinding(
+            probe.add(
                     Check.CHECKSUM,
                     refused ? Verdict.GOOD : Verdict.UNKNOWN,
                     refused ? "a wrong checksum is rejected" : String.valueOf(e.getMessage()));
-        }
-    }
-
-    private int read(ObjectKey key, ObjectVersion version) throws IOException {
-        try (ReadableByteChannel channel = store.read(key, version, new ByteRange(CANARY.length - 1, 1))) {
-            return channel.read(ByteBuffer.allocate(1));
         }
     }
 
@@ -178,38 +159,21 @@ final class GcsProbe {
                 : new Finding(Check.CLOCK, Verdict.GOOD, "the clocks differ by " + Math.abs(seconds) + " s");
     }
 
-    /** A store operation under test. */
-    private interface Attempt {
-        Object run() throws IOException;
-    }
-
-    private void attempt(Check check, String good, Attempt attempt) {
-        try {
-            Object _ = attempt.run();
-            addFinding(check, Verdict.GOOD, good);
-        } catch (IOException e) {
-            addFinding(check, Verdict.BAD, String.valueOf(e.getMessage()));
-        }
-    }
-
     /** Runs a call that must fail its generation precondition. */
-    private void expectRejection(Check check, String good, Attempt attempt) {
+    private void expectRejection(Check check, String good, ProbeRun.Operation<?> attempt) {
         try {
             Object _ = attempt.run();
-            addFinding(check, Verdict.BAD, "the request was not rejected; this store ignores generations");
+            probe.add(check, Verdict.BAD, "the request was not rejected; this store ignores generations");
         } catch (ObjectStoreException e) {
             boolean refused = switch (e.kind()) {
                 case ALREADY_EXISTS, CHANGED, NOT_FOUND -> true;
                 case INVALID_RANGE, DENIED, NO_SPACE, UNAVAILABLE, UNSUPPORTED, INTERRUPTED, OUTCOME_UNKNOWN -> false;
             };
-            addFinding(
+            probe.add(
                     check, refused ? Verdict.GOOD : Verdict.UNKNOWN, refused ? good : String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            addFinding(check, Verdict.UNKNOWN, String.valueOf(e.getMessage()));
+            probe.add(check, Verdict.UNKNOWN, String.valueOf(e.getMessage()));
         }
     }
 
-    private void addFinding(Check check, Verdict verdict, String detail) {
-        findings.add(new Finding(check, verdict, detail));
     }
-}

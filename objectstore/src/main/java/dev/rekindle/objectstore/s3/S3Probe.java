@@ -1,5 +1,8 @@
 package dev.rekindle.objectstore.s3;
 
+import dev.rekindle.objectstore.ProbeRun;
+import dev.rekindle.objectstore.Upload;
+
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
@@ -25,7 +28,7 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 
 /** Probes a bucket with temporary objects and checks its settings. */
 final class S3Probe {
-    private static final byte[] CANARY = new byte[4096];
+    
     private static final Duration NOTABLE_SKEW = Duration.ofMinutes(1);
 
     private final S3Store store;
@@ -33,11 +36,11 @@ final class S3Probe {
     private final S3Requests requests;
     private final HeadRequests heads;
     private final Clock clock;
-    private final List<Finding> findings = new ArrayList<>();
+    private final ProbeRun probe;
     private boolean isMinio;
 
     S3Probe(S3Store store, S3Calls calls, S3Requests requests, HeadRequests heads, Clock clock) {
-        this.store = store;
+        this.store = store; this.probe = new ProbeRun(store);
         this.calls = calls;
         this.requests = requests;
         this.heads = heads;
@@ -47,17 +50,13 @@ final class S3Probe {
     StoreProbe run(ObjectPrefix prefix) throws ObjectStoreException {
         Optional<Duration> skew = checkList(prefix);
         ObjectKey key = StoreProbe.key(prefix);
-        Optional<StoredObject> stored = put(key);
-        if (stored.isPresent()) {
+        Optional<StoredObject> stored = probe.put("an object was written and checked", () -> unlockedUpload(key));if (stored.isPresent()) {
             checkOperations(stored.get(), prefix);
         }
         skew.ifPresent(this::clock);
-        findings.addAll(new BucketSettings(calls, requests.options(), prefix, isMinio).findings());
-        findings.sort((one, other) -> one.check().compareTo(other.check()));
-        return new StoreProbe(store.location(), findings, skew);
-    }
+        new BucketSettings(calls, requests.options(), prefix, isMinio).findings().forEach(probe::add); return probe.result(skew); }
 
-    /** Lists the prefix. AccessDenied becomes a finding; an unreachable store or invalid credentials end the probe. */
+/** Lists the prefix. AccessDenied becomes a finding; an unreachable store or invalid credentials end the probe. */
     private Optional<Duration> checkList(ObjectPrefix prefix) throws ObjectStoreException {
         try {
             ListObjectsV2Response page = calls.send(client -> client.listObjectsV2(
@@ -68,7 +67,7 @@ final class S3Probe {
                     .firstMatchingHeader("Server")
                     .orElse("")
                     .startsWith("MinIO");
-            addFinding(Check.LIST, Verdict.GOOD, "objects below the prefix are listed");
+            probe.add(Check.LIST, Verdict.GOOD, "objects below the prefix are listed");
             return S3Errors.skew(page.sdkHttpResponse(), clock);
         } catch (SdkException e) {
             ObjectStoreException explained = calls.errors().explain("probe", calls.location() + prefix, e);
@@ -76,46 +75,25 @@ final class S3Probe {
                     || !S3Errors.code(service).equals("AccessDenied")) {
                 throw explained;
             }
-            addFinding(Check.LIST, Verdict.BAD, String.valueOf(explained.getMessage()));
+            probe.add(Check.LIST, Verdict.BAD, String.valueOf(explained.getMessage()));
             return Optional.empty();
         }
     }
 
-    private Optional<StoredObject> put(ObjectKey key) {
+    private Upload unlockedUpload(ObjectKey key) {
         S3Requests unlocked = new S3Requests(
                 requests.options().withWriting(requests.options().writing().withoutRetention()));
         var attempt = UploadAttempt.at(key, Metadata.NONE, clock.instant());
-        try (var upload = new S3Upload(calls, unlocked, heads, attempt, PartSize.of(CANARY.length))) {
-            upload.write(ByteBuffer.wrap(CANARY));
-            StoredObject stored = upload.complete();
-            addFinding(Check.PUT, Verdict.GOOD, "an object was written and checked");
-            return Optional.of(stored);
-        } catch (ObjectStoreException e) {
-            addFinding(Check.PUT, Verdict.BAD, String.valueOf(e.getMessage()));
-            return Optional.empty();
-        }
-    }
+        return new S3Upload(calls, unlocked, heads, attempt, PartSize.of(ProbeRun.CANARY_BYTES)); }
 
-    private void checkOperations(StoredObject stored, ObjectPrefix prefix) throws ObjectStoreException {
-        var trials = new ConditionalWriteProbe(calls, requests, heads, clock, CANARY);
+private void checkOperations(StoredObject stored, ObjectPrefix prefix) throws ObjectStoreException {
+        var trials = new ConditionalWriteProbe(calls, requests, heads, clock, ProbeRun.canary().array());
         try {
-            attempt(
-                    Check.HEAD,
-                    "size, version and metadata are reported",
-                    () -> store.head(stored.key()).orElseThrow());
-            attempt(Check.READ, "a range can be read", () -> read(stored));
-            findings.add(pinned(stored));
-            findings.addAll(trials.createOnly(stored));
-            findings.add(trials.checksums(StoreProbe.key(prefix)));
+            probe.checkReads(stored, "size, version and metadata are reported");probe.add(pinned(stored));
+            trials.createOnly(stored).forEach(probe::add);
+            probe.add(trials.checksums(StoreProbe.key(prefix)));
         } finally {
-            findings.add(checkDelete(stored));
-        }
-    }
-
-    private int read(StoredObject stored) throws IOException {
-        try (ReadableByteChannel channel =
-                store.read(stored.key(), stored.version(), new ByteRange(CANARY.length - 1, 1))) {
-            return channel.read(ByteBuffer.allocate(1));
+            probe.add(checkDelete(stored));
         }
     }
 
@@ -166,7 +144,7 @@ final class S3Probe {
 
     private void clock(Duration skew) {
         boolean notable = skew.abs().compareTo(NOTABLE_SKEW) > 0;
-        addFinding(
+        probe.add(
                 Check.CLOCK,
                 notable ? Verdict.WARNING : Verdict.GOOD,
                 notable
@@ -176,21 +154,4 @@ final class S3Probe {
                         : "the store's clock matches the local clock");
     }
 
-    /** A store operation under test. */
-    private interface Trial {
-        Object run() throws IOException;
     }
-
-    private void attempt(Check check, String good, Trial trial) {
-        try {
-            Object _ = trial.run();
-            addFinding(check, Verdict.GOOD, good);
-        } catch (IOException e) {
-            addFinding(check, Verdict.BAD, String.valueOf(e.getMessage()));
-        }
-    }
-
-    private void addFinding(Check check, Verdict verdict, String detail) {
-        findings.add(new Finding(check, verdict, detail));
-    }
-}
