@@ -1,5 +1,8 @@
 package dev.rekindle.cli.terminal;
 
+import dev.rekindle.common.text.ColumnLayout;
+
+import dev.rekindle.common.text.ColumnLayout.Alignment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,11 +14,10 @@ import java.util.List;
  */
 public final class Table {
     private static final int MAX_BUFFERED_ROWS = 1000;
-    private static final String GAP = "  ";
+    private static final int GAP = 2;
 
     private final TextOutput out;
-    private final List<Column> columns;
-    private final int[] widths;
+    private final int columnCount; private final ColumnLayout layout;
     private final List<List<String>> buffered = new ArrayList<>();
 
     /** A column's heading and alignment. */
@@ -29,24 +31,19 @@ public final class Table {
         }
     }
 
-    /** A column's alignment. */
-    public enum Alignment {
-        LEFT,
-        RIGHT
-    }
+    
 
     /** Creates a table whose first row is the headings. */
     public Table(TextOutput out, Column... columns) {
         this.out = out;
-        this.columns = List.of(columns);
-        this.widths = new int[columns.length];
+        this.columnCount = columns.length; this.layout = new ColumnLayout(Arrays.stream(columns).map(Column::side).toList(), GAP);
         buffered.add(Arrays.stream(columns).map(Column::heading).toList());
     }
 
     /** Adds a row with a cell for every column. */
     public void row(String... cells) throws IOException {
-        if (cells.length != widths.length) {
-            throw new IllegalArgumentException(cells.length + " cells for " + widths.length + " columns");
+        if (cells.length != columnCount) {
+            throw new IllegalArgumentException(cells.length + " cells for " + columnCount + " columns");
         }
         buffered.add(List.of(cells));
         if (buffered.size() >= MAX_BUFFERED_ROWS) {
@@ -55,34 +52,5 @@ public final class Table {
     }
 
     /** Prints the buffered rows. */
-    public void end() throws IOException {
-        for (List<String> row : buffered) {
-            for (int i = 0; i < widths.length; i++) {
-                widths[i] = Math.max(widths[i], length(row.get(i)));
-            }
-        }
-        for (List<String> row : buffered) {
-            out.line(line(row));
-        }
-        buffered.clear();
-    }
-
-    private String line(List<String> row) {
-        var line = new StringBuilder();
-        for (int i = 0; i < widths.length; i++) {
-            String cell = row.get(i);
-            int padding = widths[i] - length(cell);
-            boolean last = i == widths.length - 1;
-            switch (columns.get(i).side()) {
-                case LEFT -> line.append(cell).repeat(' ', last ? 0 : padding);
-                case RIGHT -> line.repeat(' ', padding).append(cell);
-            }
-            line.append(last ? "" : GAP);
-        }
-        return line.toString().stripTrailing();
-    }
-
-    private static int length(String cell) {
-        return cell.codePointCount(0, cell.length());
-    }
+    public void end() throws IOException { for (String line : layout.lines(buffered)) { out.line(line); } buffered.clear(); }
 }

@@ -1,5 +1,8 @@
 package dev.rekindle.kubectl.terminal;
 
+import java.util.Collections;
+import dev.rekindle.common.text.ColumnLayout;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -25,22 +28,6 @@ public final class Table {
 
     @Override
     public String toString() {
-        int[] widths = IntStream.range(0, rows.getFirst().size())
-                .map(column -> GAP
-                        + rows.stream()
-                                .mapToInt(row -> row.get(column).length())
-                                .max()
-                                .orElseThrow())
-                .toArray();
-        return rows.stream().map(row -> line(row, widths)).collect(Collectors.joining("\n"));
-    }
-
-    private static String line(List<String> row, int[] widths) {
-        var line = new StringBuilder();
-        for (int column = 0; column < widths.length; column++) {
-            line.append(row.get(column))
-                    .repeat(' ', widths[column] - row.get(column).length());
-        }
-        return line.toString().stripTrailing();
-    }
+        var layout = new ColumnLayout(Collections.nCopies(rows.getFirst().size(), ColumnLayout.Alignment.LEFT), GAP);
+return String.join("\n", layout.lines(rows)); }
 }
