@@ -13,7 +13,7 @@ import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SnapshotSource;
-import dev.rekindle.localize.source.SourceProxy;
+import dev.rekindle.common.net.ProxyUrl;
 import dev.rekindle.localize.source.SourceTrustStore;
 import dev.rekindle.localize.source.TicketRenewalSource;
 import dev.rekindle.snapshot.EtcdMinor;
@@ -170,7 +170,7 @@ public record Ticket(
         try {
             HttpSource source = HttpSource.of(uri, headers).renewedBy(renewal);
             if (proxy.isPresent()) {
-                SourceProxy address = SourceProxy.parse(proxy.get());
+                ProxyUrl address = ProxyUrl.parse(proxy.get());
                 source = source.through(proxyLogin.isPresent() ? address.withLogin(proxyLogin.get()) : address);
             }
             if (caPem.isPresent()) {

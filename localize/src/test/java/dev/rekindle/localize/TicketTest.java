@@ -12,7 +12,7 @@ import dev.rekindle.localize.request.ExistingData;
 import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.HttpSource;
-import dev.rekindle.localize.source.SourceProxy;
+import dev.rekindle.common.net.ProxyUrl;
 import dev.rekindle.snapshot.EtcdMinor;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,7 +79,7 @@ class TicketTest {
         Ticket ticket = Ticket.read(directory);
 
         assertThat(ticket.source()).get().isInstanceOfSatisfying(HttpSource.class, http -> {
-            assertThat(http.proxy()).contains(new SourceProxy("proxy", 3128, Optional.of("ops:secret")));
+            assertThat(http.proxy()).contains(new ProxyUrl("proxy", 3128, Optional.of("ops:secret")));
             assertThat(http.headers()).isEmpty();
             assertThat(http.proxy().toString()).doesNotContain("secret");
         });

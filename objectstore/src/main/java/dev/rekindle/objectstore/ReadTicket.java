@@ -1,5 +1,6 @@
 package dev.rekindle.objectstore;
 
+import dev.rekindle.common.net.ProxyUrl;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Collections;

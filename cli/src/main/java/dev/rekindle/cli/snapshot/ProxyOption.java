@@ -3,7 +3,7 @@ package dev.rekindle.cli.snapshot;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.source.HttpSource;
-import dev.rekindle.localize.source.SourceProxy;
+import dev.rekindle.common.net.ProxyUrl;
 import dev.rekindle.objectstore.net.ProxyVariable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -26,7 +26,7 @@ final class ProxyOption {
             return source;
         }
         try {
-            return source.through(SourceProxy.parse(proxy));
+            return source.through(ProxyUrl.parse(proxy));
         } catch (IllegalArgumentException e) {
             throw new UsageException("--proxy: " + e.getMessage());
         }

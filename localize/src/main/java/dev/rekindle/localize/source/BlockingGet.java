@@ -1,5 +1,6 @@
 package dev.rekindle.localize.source;
 
+import dev.rekindle.common.net.ProxyUrl;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -32,7 +33,7 @@ final class BlockingGet {
     private final HttpURLConnection connection;
 
     /** Prepares the request. Requests with the same {@code tls} reuse each other's idle connections. */
-    BlockingGet(URI url, Map<String, String> headers, Optional<SourceProxy> proxy, SSLSocketFactory tls)
+    BlockingGet(URI url, Map<String, String> headers, Optional<ProxyUrl> proxy, SSLSocketFactory tls)
             throws IOException {
         Proxy route = proxy.isPresent() ? route(url, proxy.get()) : jvmProxy(url);
         connection = (HttpURLConnection) URI.create(url.toASCIIString()).toURL().openConnection(route);
@@ -42,13 +43,13 @@ final class BlockingGet {
         if (connection instanceof HttpsURLConnection secure) {
             secure.setSSLSocketFactory(tls);
         } else {
-            proxy.flatMap(SourceProxy::authorization)
+            proxy.flatMap(ProxyUrl::authorization)
                     .ifPresent(login -> connection.setRequestProperty("Proxy-Authorization", login));
         }
     }
 
     /** For a {@link LoginTunnel} the connection asks for a direct socket, which then connects to the proxy. */
-    private static Proxy route(URI url, SourceProxy proxy) {
+    private static Proxy route(URI url, ProxyUrl proxy) {
         return LoginTunnel.isNeeded(url, proxy)
                 ? Proxy.NO_PROXY
                 : new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(proxy.host(), proxy.port()));

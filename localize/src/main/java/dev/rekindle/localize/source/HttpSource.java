@@ -1,5 +1,6 @@
 package dev.rekindle.localize.source;
 
+import dev.rekindle.common.net.ProxyUrl;
 import dev.rekindle.localize.failure.RestoreException;
 import java.net.URI;
 import java.util.LinkedHashMap;
@@ -25,7 +26,7 @@ public record HttpSource(
         Map<String, String> headers,
         HttpLimits limits,
         Optional<SourceTrustStore> trustStore,
-        Optional<SourceProxy> proxy,
+        Optional<ProxyUrl> proxy,
         TicketRenewalSource renewal)
         implements SnapshotSource {
     /**
@@ -88,7 +89,7 @@ public record HttpSource(
     }
 
     /** Returns a copy that connects through a proxy. */
-    public HttpSource through(SourceProxy other) {
+    public HttpSource through(ProxyUrl other) {
         return new HttpSource(url, headers, limits, trustStore, Optional.of(other), renewal);
     }
 

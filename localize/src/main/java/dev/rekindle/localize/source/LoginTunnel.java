@@ -1,5 +1,6 @@
 package dev.rekindle.localize.source;
 
+import dev.rekindle.common.net.ProxyUrl;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,10 +22,10 @@ final class LoginTunnel {
     private static final int MAX_HEAD_BYTES = 16 << 10;
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.\\d (\\d{3})");
 
-    private final SourceProxy proxy;
+    private final ProxyUrl proxy;
     private final String request;
 
-    private LoginTunnel(SourceProxy proxy, URI store) {
+    private LoginTunnel(ProxyUrl proxy, URI store) {
         String target = store.getHost() + ":" + (store.getPort() < 0 ? HTTPS_PORT : store.getPort());
         this.proxy = proxy;
         this.request = "CONNECT " + target + " HTTP/1.1\r\nHost: " + target + "\r\nProxy-Authorization: "
@@ -38,7 +39,7 @@ final class LoginTunnel {
                 .map(proxy -> new LoginTunnel(proxy, source.url()));
     }
 
-    static boolean isNeeded(URI store, SourceProxy proxy) {
+    static boolean isNeeded(URI store, ProxyUrl proxy) {
         return proxy.login().isPresent() && store.getScheme().equalsIgnoreCase("https");
     }
 

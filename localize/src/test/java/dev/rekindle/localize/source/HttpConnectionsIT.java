@@ -1,5 +1,6 @@
 package dev.rekindle.localize.source;
 
+import dev.rekindle.common.net.ProxyUrl;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -308,8 +309,8 @@ class HttpConnectionsIT {
         assertThatThrownBy(download::get).hasMessageContaining("certificate is not trusted");
     }
 
-    private SourceProxy proxy() {
-        return SourceProxy.parse("http://ops:do-not-print@127.0.0.1:" + server.getLocalPort());
+    private ProxyUrl proxy() {
+        return ProxyUrl.parse("http://ops:do-not-print@127.0.0.1:" + server.getLocalPort());
     }
 
     private void actAsProxy() {

@@ -1,6 +1,6 @@
 package dev.rekindle.objectstore.gcs;
 
-import dev.rekindle.objectstore.ProxyUrl;
+import dev.rekindle.common.net.ProxyUrl;
 import dev.rekindle.objectstore.ReadTicket.PublicCas;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.objectstore.net.EndpointUrl;
@@ -45,7 +45,7 @@ public record GcsConnection(
             throw new IllegalArgumentException(
                     "endpoint " + endpoint + " must start with https:// (or http:// for emulators)");
         }
-        proxy.ifPresent(ProxyUrl::new);
+        proxy.ifPresent(ProxyUrl::of);
     }
 
     /** Creates settings that name no proxy variable. */
@@ -59,7 +59,7 @@ public record GcsConnection(
     }
 
     Optional<ProxyUrl> proxyUrl() {
-        return proxy.map(ProxyUrl::new);
+        return proxy.map(ProxyUrl::of);
     }
 
     Optional<TrustedCas> trustedCas() {

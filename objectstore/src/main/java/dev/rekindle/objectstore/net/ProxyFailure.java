@@ -1,6 +1,6 @@
 package dev.rekindle.objectstore.net;
 
-import dev.rekindle.objectstore.ProxyUrl;
+import dev.rekindle.common.net.ProxyUrl;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.rekindle.objectstore.s3;
 
 import dev.rekindle.objectstore.ObjectStoreException;
-import dev.rekindle.objectstore.ProxyUrl;
+import dev.rekindle.common.net.ProxyUrl;
 import dev.rekindle.objectstore.ReadTicket.PublicCas;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.objectstore.net.EndpointUrl;
@@ -84,7 +84,7 @@ public record S3Connection(
     public S3Connection {
         requireRegion(region);
         endpoint.ifPresent(url -> check(url, rules));
-        proxy.ifPresent(ProxyUrl::new);
+        proxy.ifPresent(ProxyUrl::of);
     }
 
     /** Creates settings in which {@code authority} replaces the JDK's CAs. */
@@ -99,7 +99,7 @@ public record S3Connection(
     }
 
     Optional<ProxyUrl> proxyUrl() {
-        return proxy.map(ProxyUrl::new);
+        return proxy.map(ProxyUrl::of);
     }
 
     Optional<TrustedCas> trustedCas() {
