@@ -1,5 +1,7 @@
 package dev.rekindle.localize.restore;
 
+import dev.rekindle.snapshot.AlignedBuffers;
+
 import dev.rekindle.localize.datadir.CrashPoint;
 import dev.rekindle.localize.datadir.DiskSteps;
 import dev.rekindle.localize.disk.DiskFile;
@@ -42,9 +44,9 @@ final class DatabaseTransfer implements AutoCloseable {
      */
     long run(SnapshotStream stream, OptionalLong limit) throws RestoreException, IOException, InterruptedException {
         Map<String, Stage> stages = new LinkedHashMap<>();
-        stages.put("digest", (bytes, _) -> scanner.updateDigest(bytes));
-        stages.put("pages", (bytes, _) -> scanner.updatePages(bytes));
-        stages.put("write", this::write);
+        stages.put("restore-digest", (bytes, _) -> scanner.updateDigest(bytes));
+        stages.put("restore-pages", (bytes, _) -> scanner.updatePages(bytes));
+        stages.put("restore-write", this::write);
         long moved = copy(stream, stages, limit);
         steps.hook().hit(CrashPoint.FLUSH_DATABASE);
         writeBack.enqueue();
@@ -54,7 +56,7 @@ final class DatabaseTransfer implements AutoCloseable {
     private long copy(SnapshotStream stream, Map<String, Stage> stages, OptionalLong limit)
             throws RestoreException, IOException, InterruptedException {
         OptionalLong size = stream.size();
-        try (Pipeline pipeline = new Pipeline(stages, shape)) {
+        try (Pipeline pipeline = new Pipeline(stages, shape.chunks(), () -> AlignedBuffers.allocate(shape.chunkBytes()))) {
             boolean more = true;
             while (more) {
                 ByteBuffer chunk = pipeline.next();

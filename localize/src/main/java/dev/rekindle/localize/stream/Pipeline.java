@@ -1,6 +1,8 @@
 package dev.rekindle.localize.stream;
 
-import dev.rekindle.snapshot.AlignedBuffers;
+import java.util.function.Supplier;
+
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -24,13 +26,19 @@ public final class Pipeline implements AutoCloseable {
     private @Nullable Chunk filling;
     private long position;
 
-    /** Starts the threads, one for each stage, named by the keys. */
-    public Pipeline(Map<String, Stage> stages, PipelineSizes shape) {
-        free = new ArrayBlockingQueue<>(shape.chunks());
-        for (int i = 0; i < shape.chunks(); i++) {
-            free.add(new Chunk(AlignedBuffers.allocate(shape.chunkBytes()), free));
+    /**
+ * Starts a thread for each stage.
+ *
+ * @param stages by the name of their threads
+ * @param chunks how far the fastest stage can be ahead of the slowest
+ * @param allocator creates the buffer of each chunk
+ */
+    public Pipeline(Map<String, Stage> stages, int chunks, Supplier<ByteBuffer> allocator) {
+        free = new ArrayBlockingQueue<>(chunks);
+        for (int i = 0; i < chunks; i++) {
+            free.add(new Chunk(allocator.get(), free));
         }
-        stages.forEach((name, stage) -> threads.add(new StageThread(name, stage, shape.chunks(), failure)));
+        stages.forEach((name, stage) -> threads.add(new StageThread(name, stage, chunks, failure)));
         threads.forEach(StageThread::start);
     }
 
@@ -77,7 +85,7 @@ public final class Pipeline implements AutoCloseable {
         throwFailure();
     }
 
-    /** Stops the threads and waits for them. No stage runs after this returns. */
+    /** Stops the threads and waits for them. No stage runs after this returns. An interrupt of the caller is passed on. */
     @Override
     public void close() {
         failure.compareAndSet(null, new IllegalStateException("the pipeline was closed"));

@@ -9,7 +9,7 @@ public interface Stage {
     /**
      * Processes the next bytes.
      *
-     * @param bytes a separate read-only view; must not be retained
+     * @param bytes a separate view; must not be changed or retained
      * @param position the stream offset of the first byte
      */
     void accept(ByteBuffer bytes, long position) throws IOException;

@@ -19,7 +19,7 @@ final class StageThread {
         // Room for every chunk and two end signals (from finish and close), so that adding never blocks.
         this.queue = new ArrayBlockingQueue<>(chunks + 2);
         this.failure = failure;
-        this.thread = Thread.ofPlatform().name("restore-" + name).daemon().unstarted(this::run);
+        this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::run);
     }
 
     void start() {
@@ -45,9 +45,9 @@ final class StageThread {
         while (thread.isAlive()) {
             try {
                 thread.join();
-            } catch (InterruptedException _) {
-                interrupted = true;
-            }
+            } catch (InterruptedException _) { interrupted = true;
+// The stage may be waiting for a store.
+thread.interrupt(); }
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
@@ -71,7 +71,7 @@ final class StageThread {
             return;
         }
         try {
-            stage.accept(chunk.data.asReadOnlyBuffer(), chunk.position);
+            stage.accept(chunk.data.duplicate(), chunk.position);
         } catch (IOException | RuntimeException | Error e) {
             failure.compareAndSet(null, e);
         }

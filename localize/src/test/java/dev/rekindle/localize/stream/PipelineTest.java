@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class PipelineTest {
-    private static final PipelineSizes SMALL = new PipelineSizes(100, 3, 1_000);
+    private static final int CHUNKS = 3;
 
     @Test
     void givesEveryStageEveryByteInOrder() throws Exception {
@@ -34,7 +34,7 @@ class PipelineTest {
         });
         stages.put("second", (bytes, _) -> copy(bytes, second));
 
-        try (Pipeline pipeline = new Pipeline(stages, SMALL)) {
+        try (Pipeline pipeline = start(stages)) {
             feed(pipeline, ByteBuffer.wrap(content));
             pipeline.finish();
         }
@@ -56,7 +56,7 @@ class PipelineTest {
 
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> {
-                    try (Pipeline pipeline = new Pipeline(stages, SMALL)) {
+                    try (Pipeline pipeline = start(stages)) {
                         feed(pipeline, ByteBuffer.allocate(1_000_000));
                         pipeline.finish();
                     }
@@ -73,7 +73,7 @@ class PipelineTest {
 
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> {
-                    try (Pipeline pipeline = new Pipeline(stages, SMALL)) {
+                    try (Pipeline pipeline = start(stages)) {
                         feed(pipeline, ByteBuffer.allocate(10));
                         pipeline.finish();
                     }
@@ -84,10 +84,10 @@ class PipelineTest {
     @Test
     void holdsTheReaderBackWhenAStageIsSlow() throws Exception {
         CountDownLatch go = new CountDownLatch(1);
-        CountDownLatch full = new CountDownLatch(SMALL.chunks());
+        CountDownLatch full = new CountDownLatch(CHUNKS);
         Map<String, Stage> stages = Map.of("slow", (_, _) -> awaitQuietly(go));
 
-        try (Pipeline pipeline = new Pipeline(stages, SMALL)) {
+        try (Pipeline pipeline = start(stages)) {
             Thread reader = Thread.ofPlatform().start(() -> {
                 try {
                     for (int i = 0; i < 10; i++) {
@@ -102,7 +102,7 @@ class PipelineTest {
 
             assertThat(full.await(1, TimeUnit.MINUTES)).isTrue();
             Await.until("the reader to wait", Duration.ofMinutes(1), () -> reader.getState() == Thread.State.WAITING);
-            assertThat(pipeline.submitted()).isEqualTo(SMALL.chunks());
+            assertThat(pipeline.submitted()).isEqualTo(CHUNKS);
             go.countDown();
             reader.join();
             pipeline.finish();
@@ -115,17 +115,34 @@ class PipelineTest {
         List<Long> seen = new ArrayList<>();
         Map<String, Stage> stages = Map.of("stage", (_, position) -> seen.add(position));
 
-        try (Pipeline pipeline = new Pipeline(stages, SMALL)) {
+        try (Pipeline pipeline = start(stages)) {
             pipeline.next().put((byte) 1);
             pipeline.submit();
         }
 
         assertThat(Thread.getAllStackTraces().keySet())
-                .noneMatch(thread -> thread.getName().equals("restore-stage"));
+                .noneMatch(thread -> thread.getName().equals("stage"));
         assertThat(seen.size()).isLessThanOrEqualTo(1);
     }
 
-    private static void awaitQuietly(CountDownLatch latch) throws IOException {
+    @Test
+void passesAnInterruptOnToABlockedStage() throws Exception {
+var entered = new CountDownLatch(1);
+Map<String, Stage> stages = Map.of("blocked", (_, _) -> { entered.countDown(); awaitQuietly(new CountDownLatch(1)); });
+
+try (Pipeline pipeline = start(stages)) {
+pipeline.next().put((byte) 1);
+pipeline.submit();
+entered.await();
+Thread.currentThread().interrupt();
+}
+
+assertThat(Thread.interrupted()).isTrue();
+}
+
+private static Pipeline start(Map<String, Stage> stages) { return new Pipeline(stages, CHUNKS, () -> ByteBuffer.allocate(100)); }
+
+private static void awaitQuietly(CountDownLatch latch) throws IOException {
         try {
             latch.await();
         } catch (InterruptedException e) {
