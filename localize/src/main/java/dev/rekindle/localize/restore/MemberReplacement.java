@@ -9,7 +9,6 @@ import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.identity.ClusterIdentity;
 import dev.rekindle.localize.request.Content;
 import dev.rekindle.localize.request.Progress;
-import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

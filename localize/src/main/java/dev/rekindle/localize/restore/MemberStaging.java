@@ -26,7 +26,6 @@ import dev.rekindle.localize.request.ExpectationCheck;
 import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.snap.RestoredSnap;
 import dev.rekindle.localize.source.SnapshotStream;
-import dev.rekindle.localize.stream.PipelineSizes;
 import dev.rekindle.localize.wal.RestoredWal;
 import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.RevisionUnavailableException;

@@ -4,7 +4,6 @@ import dev.rekindle.localize.datadir.OwnerRules;
 import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.request.Progress;
-import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -18,7 +18,6 @@ import dev.rekindle.localize.request.Content;
 import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.request.RestoreRequest;
 import dev.rekindle.localize.request.Target;
-import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

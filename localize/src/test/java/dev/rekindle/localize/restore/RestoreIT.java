@@ -27,7 +27,6 @@ import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.request.RestoreRequest;
 import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.source.FileSource;
-import dev.rekindle.localize.stream.PipelineSizes;
 import dev.rekindle.snapshot.EtcdMinor;
 import dev.rekindle.snapshot.TrailerPolicy;
 import dev.rekindle.testing.EtcdProcess;

@@ -10,7 +10,6 @@ import dev.rekindle.localize.datadir.CrashHook;
 import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.failure.TargetRefusedException;
 import dev.rekindle.localize.request.Progress;
-import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
 @NullMarked
-package dev.rekindle.localize.stream;
+package dev.rekindle.common.stream;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.rekindle.localize.stream;
+package dev.rekindle.localize.restore;
 
 /**
  * The memory limits of a pipeline: {@code chunks × chunkBytes} off-heap, plus unflushed data in the page cache.

@@ -1,4 +1,4 @@
-package dev.rekindle.localize.stream;
+package dev.rekindle.common.stream;
 
 import java.nio.ByteBuffer;
 import java.util.concurrent.BlockingQueue;

@@ -3,6 +3,6 @@
  * check and write, so that all four overlap in constant memory.
  */
 @NullMarked
-package dev.rekindle.localize.stream;
+package dev.rekindle.common.stream;
 
 import org.jspecify.annotations.NullMarked;

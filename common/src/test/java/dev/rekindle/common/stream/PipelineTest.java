@@ -1,4 +1,4 @@
-package dev.rekindle.localize.stream;
+package dev.rekindle.common.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
