@@ -1,5 +1,7 @@
 package dev.rekindle.backup;
 
+import java.util.Map;
+
 import dev.rekindle.backup.encoding.EncodedUpload;
 import dev.rekindle.backup.etcd.SnapshotStream;
 import dev.rekindle.snapshot.SnapshotReport;
@@ -38,15 +40,8 @@ final class SnapshotTransfer {
     /** Reads the whole stream and returns the scan report. The caller completes or aborts the upload. */
     SnapshotReport run() throws IOException {
         long total = stream.totalBytes();
-        try (var fan = new ChunkBroadcaster(List.of(
-                new ChunkBroadcaster.Branch("backup-digest", scanner::updateDigest),
-                new ChunkBroadcaster.Branch("backup-pages", this::scanPages),
-                new ChunkBroadcaster.Branch("backup-upload", upload::write)))) {
-            fan.sendAll(
-                    stream::read,
-                    received -> listener.on(new BackupEvent.Received(received, total, spooled.getAsLong())));
-        }
-        SnapshotReport report = scanner.finish();
+        ChunkBroadcaster.sendAll(stream::read, Map.of("backup-digest", (bytes, _) -> scanner.updateDigest(bytes), "backup-pages", (bytes, _) -> scanPages(bytes), "backup-upload", (bytes, _) -> upload.write(bytes)), received -> listener.on(new BackupEvent.Received(received, total, spooled.getAsLong())));
+SnapshotReport report = scanner.finish();
         if (report.size() != total) {
             throw new IllegalStateException("the scanner saw " + report.size() + " of " + total + " bytes");
         }

@@ -1,9 +1,11 @@
 package dev.rekindle.backup.copy;
 
+import java.util.Map;
+
 import dev.rekindle.backup.BackupException;
 import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.ChunkBroadcaster;
-import dev.rekindle.backup.ChunkBroadcaster.Branch;
+
 import dev.rekindle.backup.Publication;
 import dev.rekindle.backup.catalogue.ManifestReader;
 import dev.rekindle.backup.catalogue.ManifestReader.Reading;
@@ -165,13 +167,8 @@ public final class BackupCopy {
 
     private void copySnapshot(ReadableByteChannel in, Upload upload, Source source) throws IOException {
         var scanner = new SnapshotScanner(ScanOptions.snapshot().collectingRows(DeepScan.ROW_BUDGET_BYTES));
-        try (var fan = new ChunkBroadcaster(List.of(
-                new Branch("copy-digest", scanner::updateDigest),
-                new Branch("copy-pages", scanner::updatePages),
-                new Branch("copy-upload", upload::write)))) {
-            fan.sendAll(in::read, progress);
-        }
-        List<Manifest.Difference> differences = source.described().verify(scanner.finish());
+        ChunkBroadcaster.sendAll(in::read, Map.of("copy-digest", (bytes, _) -> scanner.updateDigest(bytes), "copy-pages", (bytes, _) -> scanner.updatePages(bytes), "copy-upload", (bytes, _) -> upload.write(bytes)), progress);
+List<Manifest.Difference> differences = source.described().verify(scanner.finish());
         if (!differences.isEmpty()) {
             throw differs(source, differences.stream().map(Object::toString).collect(Collectors.joining("; ")));
         }
@@ -179,11 +176,8 @@ public final class BackupCopy {
 
     private void copyBytes(ReadableByteChannel in, Upload upload, Source source) throws IOException {
         var digest = new Sha256();
-        try (var fan = new ChunkBroadcaster(
-                List.of(new Branch("copy-digest", digest::update), new Branch("copy-upload", upload::write)))) {
-            fan.sendAll(in::read, progress);
-        }
-        requireEqual(source, "object.sha256", source.described().object().sha256(), digest.hex());
+        ChunkBroadcaster.sendAll(in::read, Map.of("copy-digest", (bytes, _) -> digest.update(bytes), "copy-upload", (bytes, _) -> upload.write(bytes)), progress);
+requireEqual(source, "object.sha256", source.described().object().sha256(), digest.hex());
     }
 
     private static void requireName(CopyRequest request, Source source) throws CopyException {
