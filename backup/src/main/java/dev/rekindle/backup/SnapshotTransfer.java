@@ -8,7 +8,6 @@ import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.SnapshotScanner;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 

@@ -1,12 +1,13 @@
 package dev.rekindle.cli.drill;
 
+import dev.rekindle.cli.store.TicketSource;
+
 import dev.rekindle.backup.etcd.Login;
 import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.CommandHints;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.Pipes;
-import dev.rekindle.cli.snapshot.RestoreSource;
 import dev.rekindle.cli.store.DecryptKeyOptions;
 import dev.rekindle.cli.store.OtherToolOptions;
 import dev.rekindle.cli.store.StoreArgument;
@@ -185,7 +186,7 @@ public final class DrillCommand implements Subcommand {
             Optional<SnapshotSource> other = others.find(storeUrl.get(), trust, console);
             return other.isPresent()
                     ? UserSnapshotFile.fetched(storeUrl.get().toString(), other.get(), dir, Expectations.NONE)
-                    : new UserBackup(storeUrl.get(), new UserBackup.Access(trust, keyFiles), dir, console);
+                    : new UserBackup(storeUrl.get(), trust.and(keyFiles), dir, console);
         }
         Path file = Path.of(name);
         if (Pipes.isInput(file)) {
@@ -196,7 +197,7 @@ public final class DrillCommand implements Subcommand {
         Expectations recorded = Expectations.NONE;
         if (Files.exists(manifest, LinkOption.NOFOLLOW_LINKS)) {
             console.note("note: the snapshot must match " + manifest + ", which was found next to it");
-            recorded = RestoreSource.expectations(ManifestJson.read(manifest));
+            recorded = TicketSource.expectations(ManifestJson.read(manifest));
         }
         String title = String.valueOf(file.getFileName());
         return isPacked(file)

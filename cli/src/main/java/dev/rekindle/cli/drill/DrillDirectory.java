@@ -1,13 +1,13 @@
 package dev.rekindle.cli.drill;
 
+import dev.rekindle.cli.store.Caller;
+import dev.rekindle.cli.store.Stores;
+
 import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.cli.snapshot.RestoreSource;
 import dev.rekindle.cli.store.BackupFinder;
-import dev.rekindle.cli.store.StoreArgument;
 import dev.rekindle.cli.store.TicketSource;
-import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
@@ -41,22 +41,22 @@ final class DrillDirectory implements AutoCloseable {
     private static final int BUFFER_BYTES = 1 << 20;
 
     private final StoreUrl url;
-    private final Console console;
+    private final Caller caller;
     private final ObjectPrefix prefix;
     private final TrackingStore store;
 
-    private DrillDirectory(StoreUrl url, Console console, ObjectPrefix prefix, TrackingStore store) {
+    private DrillDirectory(StoreUrl url, Caller caller, ObjectPrefix prefix, TrackingStore store) {
         this.url = url;
-        this.console = console;
+        this.caller = caller;
         this.prefix = prefix;
         this.store = store;
     }
 
     /** Opens the store without writing to it. */
-    static DrillDirectory open(StoreUrl url, Instant now, Console console) throws CommandFailedException, IOException {
+    static DrillDirectory open(StoreUrl url, Instant now, Caller caller) throws CommandFailedException, IOException {
         String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
         return new DrillDirectory(
-                url, console, BackupKeys.drill(now, id), new TrackingStore(StoreArgument.openDirectory(url, console)));
+                url, caller, BackupKeys.drill(now, id), new TrackingStore(Stores.openDirectory(url, caller)));
     }
 
     /** Returns the store. Objects written through it are deleted on cleanup. */
@@ -102,20 +102,20 @@ final class DrillDirectory implements AutoCloseable {
 
     /** Finds the newest backup, as {@code restore --latest} does. The caller closes it. */
     BackupFinder.OpenBackup newest() throws CommandFailedException, IOException {
-        return BackupFinder.find(url.resolve(prefix.value()), Optional.empty(), console);
+        return BackupFinder.find(url.resolve(prefix.value()), Optional.empty(), caller);
     }
 
     /** Finds a backup by key, as {@code restore --from} does. */
     RestoreInput named(ObjectKey key) throws CommandFailedException, IOException {
-        return restoreInput(BackupFinder.find(url.resolve(key.value()), Optional.empty(), console));
+        return restoreInput(BackupFinder.find(url.resolve(key.value()), Optional.empty(), caller));
     }
 
     /** Creates the restore input for a backup and closes {@code found}. */
     RestoreInput restoreInput(BackupFinder.OpenBackup found) throws CommandFailedException, IOException {
         try (found) {
             return new RestoreInput(
-                    TicketSource.of(found, url, Optional.empty(), console),
-                    RestoreSource.expectations(found.manifest()));
+                    TicketSource.of(found, url, Optional.empty(), caller),
+                    TicketSource.expectations(found.manifest()));
         }
     }
 
@@ -226,14 +226,14 @@ final class DrillDirectory implements AutoCloseable {
         try {
             if (count > 0) {
                 clear();
-                console.note("removed " + count + " objects that the drill had written to " + location());
+                caller.note("removed " + count + " objects that the drill had written to " + location());
             } else {
                 removeDirectories();
             }
         } catch (CommandFailedException e) {
-            console.note(e.error().toText().strip());
+            caller.note(e.error().toText().strip());
         } catch (IOException e) {
-            console.note("error: " + describeLeftovers() + ": " + e.getMessage());
+            caller.note("error: " + describeLeftovers() + ": " + e.getMessage());
         } finally {
             store.close();
             if (interrupted) {

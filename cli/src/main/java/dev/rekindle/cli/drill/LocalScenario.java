@@ -1,8 +1,9 @@
 package dev.rekindle.cli.drill;
 
+import dev.rekindle.cli.store.TicketSource;
+
 import dev.rekindle.backup.BackupResult;
 import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.snapshot.RestoreSource;
 import dev.rekindle.localize.request.Expectations;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -118,7 +119,7 @@ final class LocalScenario implements DrillScenario {
     }
 
     private static RestoreInput restoreInput(Path snapshot, BackupResult saved) throws CommandFailedException {
-        return RestoreInput.file(snapshot, RestoreSource.expectations(saved.manifest()));
+        return RestoreInput.file(snapshot, TicketSource.expectations(saved.manifest()));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.rekindle.cli.drill;
 
+import dev.rekindle.cli.store.Caller;
+
 import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.BackupListener;
 import dev.rekindle.backup.BackupOptions;
@@ -9,7 +11,6 @@ import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.cli.store.BackupFinder;
-import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.url.StoreUrl;
@@ -28,7 +29,7 @@ final class StoreScenario implements DrillScenario {
     private final Path dir;
     private final DrillCluster.WorkloadSpec workload;
     private final String toolVersion;
-    private final Console console;
+    private final Caller caller;
     private final InstantSource clock = InstantSource.system();
     private final RestoreRunner runner;
     private final DrillCluster etcd;
@@ -51,13 +52,13 @@ final class StoreScenario implements DrillScenario {
             Path dir,
             DrillCluster.WorkloadSpec workload,
             String toolVersion,
-            Console console)
+            Caller caller)
             throws IOException {
         this.url = url;
         this.dir = dir;
         this.workload = workload;
         this.toolVersion = toolVersion;
-        this.console = console;
+        this.caller = caller;
         this.runner = new RestoreRunner(binary, dir, TemporaryEtcd.LONG_TIMEOUTS);
         this.etcd = new DrillCluster(runner, dir, workload, measurements);
     }
@@ -100,7 +101,7 @@ final class StoreScenario implements DrillScenario {
 
     private List<Fact> probe() throws Exception {
         Instant now = clock.instant();
-        opened = Optional.of(DrillDirectory.open(url, now, console));
+        opened = Optional.of(DrillDirectory.open(url, now, caller));
         measurements.identify("store", drillDirectory().location());
         StoreProbe probe = drillDirectory().probe();
         long warnings = probe.findings().stream()

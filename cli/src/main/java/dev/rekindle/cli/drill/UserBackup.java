@@ -1,12 +1,11 @@
 package dev.rekindle.cli.drill;
 
+import dev.rekindle.cli.store.Caller;
+import dev.rekindle.cli.store.KeyFiles;
+
 import dev.rekindle.backup.encoding.DataKey;
-import dev.rekindle.cli.snapshot.RestoreSource;
 import dev.rekindle.cli.store.BackupFinder;
-import dev.rekindle.cli.store.DecryptKeyOptions;
 import dev.rekindle.cli.store.TicketSource;
-import dev.rekindle.cli.store.TrustOptions;
-import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.snapshot.SnapshotReport;
@@ -17,25 +16,24 @@ import java.util.Optional;
 /** A user's backup in a store, which is only read. The drill keeps a decoded copy in its working directory. */
 final class UserBackup implements UserSnapshot {
     private final StoreUrl url;
-    private final Access access;
+    private final KeyFiles keys;
     private final Path copy;
-    private final Console console;
+    private final Caller caller;
 
     private Optional<BackupFinder.OpenBackup> found = Optional.empty();
     private Optional<DataKey> key = Optional.empty();
 
-    /** The keys for verifying and decrypting the backup. */
-    record Access(TrustOptions trust, DecryptKeyOptions keys) {}
+    
 
     /**
      * @param url a backup, or a directory whose newest backup is used
      * @param dir the drill's working directory
      */
-    UserBackup(StoreUrl url, Access access, Path dir, Console console) {
+    UserBackup(StoreUrl url, KeyFiles keys, Path dir, Caller caller) {
         this.url = url;
-        this.access = access;
+        this.keys = keys;
         this.copy = dir.resolve("copy.db");
-        this.console = console;
+        this.caller = caller;
     }
 
     @Override
@@ -52,9 +50,9 @@ final class UserBackup implements UserSnapshot {
     }
 
     private List<Fact> find() throws Exception {
-        BackupFinder.OpenBackup backup = BackupFinder.find(url, access.trust().verifier(), console);
+        BackupFinder.OpenBackup backup = BackupFinder.find(url, keys.verifier(), caller);
         found = Optional.of(backup);
-        key = access.keys().dataKey(backup.manifest());
+        key = keys.dataKey(backup.manifest());
         return List.of(
                 new Fact("key", backup.key().value()),
                 new Fact("taken", backup.entry().time().toString()));
@@ -83,7 +81,7 @@ final class UserBackup implements UserSnapshot {
     @Override
     public RestoreInput restoreInput() throws Exception {
         return new RestoreInput(
-                TicketSource.of(found(), url, key, console), RestoreSource.expectations(found().manifest()));
+                TicketSource.of(found(), url, key, caller), TicketSource.expectations(found().manifest()));
     }
 
     @Override

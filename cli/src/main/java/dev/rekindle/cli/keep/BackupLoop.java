@@ -1,5 +1,7 @@
 package dev.rekindle.cli.keep;
 
+import dev.rekindle.cli.store.Stores;
+
 import dev.rekindle.backup.BackupEvent;
 import dev.rekindle.backup.BackupPipeline;
 import dev.rekindle.backup.BackupResult;
@@ -10,7 +12,6 @@ import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;
 import dev.rekindle.cli.store.BackupOptionsMixin;
-import dev.rekindle.cli.store.StoreArgument;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.OutputClosedException;
 import dev.rekindle.common.process.ExitCode;
@@ -115,7 +116,7 @@ final class BackupLoop {
 
     /** Returns the newest verified backup, ignoring those that a wrong clock dated in the future. */
     private Optional<CatalogueEntry> newest() throws CommandFailedException, IOException {
-        try (ObjectStore store = StoreArgument.openDirectory(task.url(), console)) {
+        try (ObjectStore store = Stores.openDirectory(task.url(), console)) {
             Instant now = clock.instant();
             Catalogue catalogue = new CatalogueReader(store, Optional.empty()).read(ObjectPrefix.ROOT);
             Optional<CatalogueEntry> newest = catalogue.entries().stream()
@@ -146,7 +147,7 @@ final class BackupLoop {
 
     private void backUp() throws Exception {
         long databaseSize = task.source().inspect().databaseSize();
-        try (ObjectStore store = StoreArgument.openDirectory(task.url(), console)) {
+        try (ObjectStore store = Stores.openDirectory(task.url(), console)) {
             if (!task.freeSpace().hasSpaceFor(databaseSize)) {
                 log.retentionDone(task.pruneJob().run(store));
             }

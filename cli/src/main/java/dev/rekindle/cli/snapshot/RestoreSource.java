@@ -1,15 +1,9 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.backup.encoding.TicketValues;
-import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.terminal.Console;
-import dev.rekindle.common.process.ExitCode;
-import dev.rekindle.localize.Ticket;
 import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.failure.UsageException;
-import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SnapshotSource;
@@ -48,24 +42,4 @@ public final class RestoreSource {
         }
     }
 
-    /**
-     * Extracts the values that a restore checks from a manifest.
-     *
-     * @throws CommandFailedException if the manifest's HashKV revision differs from its snapshot revision
-     */
-    public static Expectations expectations(Manifest manifest) throws CommandFailedException {
-        Manifest.Content content = manifest.snapshot();
-
-        if (!content.isHashConsistent()) {
-            throw new ErrorReport(
-                            ExitCode.SNAPSHOT,
-                            "BackupNotVerified",
-                            "the manifest of " + manifest.object().key() + " contradicts itself",
-                            "revision " + content.revision() + " in its HashKV as well",
-                            "revision " + content.hashedRevision(),
-                            "the manifest was modified; restore from another backup and find out who changed it")
-                    .asException();
-        }
-        return Ticket.expectationsOf(TicketValues.expectations(manifest));
     }
-}

@@ -1,5 +1,8 @@
 package dev.rekindle.cli.snapshot;
 
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
+import dev.rekindle.cli.store.TicketSource;
+
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.terminal.Console;
@@ -99,7 +102,7 @@ final class SnapshotRestoreCommand implements Subcommand {
         Optional<LocalManifest> choice =
                 isFile ? LocalManifest.of(Path.of(source), manifest) : LocalManifest.named(manifest);
         Expectations expectations =
-                choice.isPresent() ? RestoreSource.expectations(choice.get().manifest()) : Expectations.NONE;
+                choice.isPresent() ? TicketSource.expectations(choice.get().manifest()) : Expectations.NONE;
         try {
             flags.restore(console, from, expectations, skipHashCheck ? TrailerPolicy.IGNORED : TrailerPolicy.REQUIRED);
         } catch (CommandFailedException e) {

@@ -1,5 +1,7 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.BackupPipeline;
 import dev.rekindle.backup.BackupRequest;
@@ -92,7 +94,7 @@ final class BackupCommand implements Subcommand {
         request = request.with(survivor.applied(request.options(), request.endpoints()));
         Optional<ManifestSigner> signer = backupOptions.signer();
         BackupResult result;
-        try (ObjectStore store = StoreArgument.openDirectory(url, console);
+        try (ObjectStore store = Stores.openDirectory(url, console);
                 var progress = new SaveProgress(console, request.keys().object().name())) {
             result = new BackupPipeline(store, signer, progress, clock).run(request);
         } catch (SnapshotCorruptException e) {

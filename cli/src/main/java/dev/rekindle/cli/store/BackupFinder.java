@@ -12,7 +12,6 @@ import dev.rekindle.backup.manifest.ManifestVerifier;
 import dev.rekindle.backup.manifest.SignatureCheck;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
@@ -47,21 +46,21 @@ public final class BackupFinder {
      * @throws CommandFailedException if there is no backup or it cannot be trusted
      * @throws IOException if the store fails
      */
-    public static OpenBackup find(StoreUrl url, Optional<ManifestVerifier> verifier, Console console)
+    public static OpenBackup find(StoreUrl url, Optional<ManifestVerifier> verifier, Caller caller)
             throws CommandFailedException, IOException {
-        return url.isDirectory() ? newest(url, verifier, console) : named(url, verifier, console);
+        return url.isDirectory() ? newest(url, verifier, caller) : named(url, verifier, caller);
     }
 
     /** Finds the newest verified backup in a directory. */
-    static OpenBackup newest(StoreUrl url, Optional<ManifestVerifier> verifier, Console console)
+    public static OpenBackup newest(StoreUrl url, Optional<ManifestVerifier> verifier, Caller caller)
             throws CommandFailedException, IOException {
-        ObjectStore store = StoreArgument.openDirectory(url, console);
+        ObjectStore store = Stores.openDirectory(url, caller);
         try {
             var catalogue = new CatalogueReader(store, verifier).read(ObjectPrefix.ROOT);
             catalogue.links().stream()
                     .filter(link -> link.endsWith("/"))
                     .forEach(link ->
-                            console.note("note: skipped " + link + ", which is a symbolic link to a directory"));
+                            caller.note("note: skipped " + link + ", which is a symbolic link to a directory"));
             catalogue.requireNewerChecked(catalogue.newestVerified(), Instant.MAX);
             CatalogueEntry entry = catalogue
                     .newestVerified()
@@ -80,7 +79,7 @@ public final class BackupFinder {
                     .takeWhile(newer -> !newer.equals(entry))
                     .filter(newer -> !newer.state().isUnrelated())
                     .forEach(newer ->
-                            console.note("note: skipped " + newer.key() + ", which is newer: " + newer.explanation()));
+                            caller.note("note: skipped " + newer.key() + ", which is newer: " + newer.explanation()));
             return found(store, entry);
         } catch (CommandFailedException | IOException | RuntimeException e) {
             store.close();
@@ -88,9 +87,9 @@ public final class BackupFinder {
         }
     }
 
-    private static OpenBackup named(StoreUrl url, Optional<ManifestVerifier> verifier, Console console)
+    private static OpenBackup named(StoreUrl url, Optional<ManifestVerifier> verifier, Caller caller)
             throws CommandFailedException, IOException {
-        StoreUrl.Opened opened = StoreArgument.openObject(url, console);
+        StoreUrl.Opened opened = Stores.openObject(url, caller);
         ObjectStore store = opened.store();
         try {
             Optional<CatalogueEntry> entry = new CatalogueReader(store, verifier).readOne(opened.key());

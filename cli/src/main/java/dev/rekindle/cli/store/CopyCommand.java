@@ -83,7 +83,7 @@ final class CopyCommand implements Subcommand {
         try (BackupFinder.OpenBackup found = BackupFinder.find(StoreArgument.parse(from), trust.verifier(), console)) {
             String name = found.key().name();
             StoreUrl.Opened opened =
-                    StoreArgument.openObject(target.isDirectory() ? target.resolve(name) : target, console);
+                    Stores.openObject(target.isDirectory() ? target.resolve(name) : target, console);
             if (!target.isDirectory()) {
                 requireBackupName(found.key(), opened);
             }

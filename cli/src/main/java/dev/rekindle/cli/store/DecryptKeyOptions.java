@@ -1,12 +1,9 @@
 package dev.rekindle.cli.store;
 
 import dev.rekindle.backup.encoding.DataKey;
-import dev.rekindle.backup.encoding.KeyCheck;
-import dev.rekindle.backup.encoding.PrivateKeys;
 import dev.rekindle.backup.manifest.Manifest;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -29,10 +26,7 @@ public final class DecryptKeyOptions {
      * encrypted.
      */
     public Optional<DataKey> dataKey(Manifest manifest) throws IOException {
-        List<PrivateKeys> keys = new ArrayList<>();
-        for (Path file : files) {
-            keys.add(PrivateKeys.read(file));
-        }
-        return KeyCheck.dataKey(manifest, keys);
-    }
+        return new KeyFiles(List.of(), files).dataKey(manifest); }
+
+List<Path> files() { return files; }
 }

@@ -52,7 +52,7 @@ final class ListCommand implements Subcommand {
     @Override
     public void run(Console console) throws Exception {
         Catalogue catalogue;
-        try (ObjectStore store = StoreArgument.openDirectory(StoreArgument.parse(url), console);
+        try (ObjectStore store = Stores.openDirectory(StoreArgument.parse(url), console);
                 var _ = console.progress("reading manifests in " + store.location())) {
             catalogue = new CatalogueReader(store, trust.verifier()).read(ObjectPrefix.ROOT);
         }

@@ -47,7 +47,7 @@ public final class OtherToolOptions {
                             "specify the object; rekindle list shows the directory's contents")
                     .asException();
         }
-        StoreUrl.Opened opened = StoreArgument.openObject(url, console);
+        StoreUrl.Opened opened = Stores.openObject(url, console);
         try (ObjectStore store = opened.store()) {
             Optional<StoredObject> object = new CatalogueReader(store, Optional.empty())
                     .readOne(opened.key())

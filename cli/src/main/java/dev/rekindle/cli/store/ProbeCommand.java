@@ -44,7 +44,7 @@ final class ProbeCommand implements Subcommand {
     @Override
     public void run(Console console) throws Exception {
         StoreProbe probe;
-        try (ObjectStore store = StoreArgument.openDirectory(StoreArgument.parse(url), console);
+        try (ObjectStore store = Stores.openDirectory(StoreArgument.parse(url), console);
                 var _ = console.progress("probing " + store.location())) {
             probe = store.probe(ObjectPrefix.ROOT);
         }

@@ -85,7 +85,7 @@ final class PruneCommand implements Subcommand {
         RetentionPolicy policy = retention.policy();
         Optional<CandidatesFile> candidatesFile =
                 Optional.ofNullable(candidates).map(CandidatesFile::new);
-        try (ObjectStore store = StoreArgument.openDirectory(StoreArgument.parse(url), console)) {
+        try (ObjectStore store = Stores.openDirectory(StoreArgument.parse(url), console)) {
             Catalogue catalogue;
             Optional<Duration> skew;
             try (var _ = console.progress("reading manifests in " + store.location())) {

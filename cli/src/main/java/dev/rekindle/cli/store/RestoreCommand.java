@@ -1,11 +1,12 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
+
 import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.backup.manifest.ManifestVerifier;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.RestoreFlags;
-import dev.rekindle.cli.snapshot.RestoreSource;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.localize.request.Expectations;
@@ -89,7 +90,7 @@ final class RestoreCommand implements Subcommand {
             flags.restore(
                     console,
                     TicketSource.of(found, url, keys.dataKey(found.manifest()), console),
-                    RestoreSource.expectations(found.manifest()),
+                    TicketSource.expectations(found.manifest()),
                     TrailerPolicy.REQUIRED);
         }
     }

@@ -4,9 +4,7 @@ import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.CommandHints;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;
-import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.PathConverter;
-import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,26 +46,4 @@ public final class StoreArgument {
         }
     }
 
-    /** Opens the URL as a directory. The caller closes the store. */
-    public static ObjectStore openDirectory(StoreUrl url, Console console) throws CommandFailedException, IOException {
-        try {
-            return url.openDirectory(console.environment());
-        } catch (IllegalArgumentException e) {
-            throw invalidUrl(url, e);
-        }
     }
-
-    /** Opens the directory that contains an object. The caller closes the store. */
-    static StoreUrl.Opened openObject(StoreUrl url, Console console) throws CommandFailedException, IOException {
-        try {
-            return url.openObject(console.environment());
-        } catch (IllegalArgumentException e) {
-            throw invalidUrl(url, e);
-        }
-    }
-
-    private static CommandFailedException invalidUrl(StoreUrl url, IllegalArgumentException e) {
-        return ErrorReport.usage(url + ": " + e.getMessage(), "see docs/how-to/stores.md for all parameters")
-                .asException();
-    }
-}

@@ -1,7 +1,6 @@
 package dev.rekindle.cli.store;
 
 import dev.rekindle.backup.manifest.ManifestVerifier;
-import dev.rekindle.backup.manifest.ManifestVerifier.Demand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +24,8 @@ public final class TrustOptions {
 
     /** Returns the verifier, or empty if no key was specified and signatures are ignored. */
     public Optional<ManifestVerifier> verifier() throws IOException {
-        return publicKeys.isEmpty() ? Optional.empty() : Optional.of(ManifestVerifier.of(publicKeys, Demand.REQUIRED));
-    }
+        return new KeyFiles(publicKeys, List.of()).verifier(); }
+
+/** Returns these keys together with those for decryption. */
+public KeyFiles and(DecryptKeyOptions decryption) { return new KeyFiles(publicKeys, decryption.files()); }
 }

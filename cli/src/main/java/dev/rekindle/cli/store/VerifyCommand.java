@@ -152,7 +152,7 @@ final class VerifyCommand implements Subcommand {
     }
 
     private List<BackupVerdict> verifyObject(StoreUrl storeUrl, Console console) throws Exception {
-        StoreUrl.Opened opened = StoreArgument.openObject(storeUrl, console);
+        StoreUrl.Opened opened = Stores.openObject(storeUrl, console);
         try (ObjectStore store = opened.store()) {
             Optional<CatalogueEntry> other = new CatalogueReader(store, Optional.empty())
                     .readOne(opened.key())
@@ -167,7 +167,7 @@ final class VerifyCommand implements Subcommand {
     }
 
     private List<BackupVerdict> verifyDirectory(StoreUrl storeUrl, Console console) throws Exception {
-        try (ObjectStore store = StoreArgument.openDirectory(storeUrl, console)) {
+        try (ObjectStore store = Stores.openDirectory(storeUrl, console)) {
             var verdicts = new ArrayList<BackupVerdict>();
             Catalogue catalogue = new CatalogueReader(store, trust.verifier()).read(ObjectPrefix.ROOT);
             catalogue.links().forEach(link -> console.note("note: skipped " + link + ", which is a symbolic link"));

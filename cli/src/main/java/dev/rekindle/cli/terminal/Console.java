@@ -1,5 +1,7 @@
 package dev.rekindle.cli.terminal;
 
+import dev.rekindle.cli.store.Caller;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.PrettyPrinter;
@@ -27,7 +29,7 @@ import java.util.Optional;
  * A command's input and output: the result on stdout, notes and progress on stderr. Not thread-safe, except for {@link
  * #progress}.
  */
-public final class Console {
+public final class Console implements Caller {
     private final Streams streams;
     private final OutputOptions options;
     private final PrintStream err;
@@ -58,7 +60,7 @@ public final class Console {
         return streams.out();
     }
 
-    public Map<String, String> environment() {
+    @Override public Map<String, String> environment() {
         return streams.environment();
     }
 
@@ -142,7 +144,7 @@ public final class Console {
     }
 
     /** Prints one line to stderr. An active progress bar is redrawn below it. */
-    public void note(String text) {
+    @Override public void note(String text) {
         err.print(Printable.sanitize(text) + "\n");
     }
 

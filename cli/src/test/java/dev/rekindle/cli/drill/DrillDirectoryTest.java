@@ -1,16 +1,13 @@
 package dev.rekindle.cli.drill;
 
+import dev.rekindle.cli.store.Caller;
+import java.util.Map;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.terminal.Console;
-import dev.rekindle.cli.terminal.OutputOptions;
-import dev.rekindle.cli.terminal.Streams;
 import dev.rekindle.objectstore.url.StoreUrl;
-import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DrillDirectoryTest {
     private static final byte[] CONTENT = "ours".getBytes(StandardCharsets.UTF_8);
 
-    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+    private final StringBuilder notes = new StringBuilder();
 
     @TempDir
     private Path directory = Path.of("");
@@ -38,7 +35,7 @@ class DrillDirectoryTest {
                             new Fact("left below " + drillDirectory.prefix(), "nothing"));
             assertThat(directory).isEmptyDirectory();
         }
-        assertThat(err.toString(StandardCharsets.UTF_8)).isEmpty();
+        assertThat(notes.toString()).isEmpty();
     }
 
     @Test
@@ -50,7 +47,7 @@ class DrillDirectoryTest {
 
         assertThat(Thread.interrupted()).isTrue();
         assertThat(directory).isEmptyDirectory();
-        assertThat(err.toString(StandardCharsets.UTF_8))
+        assertThat(notes.toString())
                 .startsWith("removed 1 objects that the drill had written to file:");
     }
 
@@ -90,14 +87,18 @@ class DrillDirectoryTest {
 
             assertThat(taken).hasContent("another version");
         }
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("could not be removed");
+        assertThat(notes.toString()).contains("could not be removed");
     }
 
     private DrillDirectory open() throws Exception {
-        var streams = Streams.plain(InputStream.nullInputStream(), OutputStream.nullOutputStream(), err);
-        return DrillDirectory.open(
+        var caller = new Caller() {
+@Override public Map<String, String> environment() { return Map.of(); }
+
+@Override public void note(String text) { notes.append(text); }
+};
+return DrillDirectory.open(
                 StoreUrl.parse(directory.toUri().toString()),
                 Instant.parse("2026-11-26T02:00:00Z"),
-                new Console(streams, new OutputOptions()));
+                caller);
     }
 }

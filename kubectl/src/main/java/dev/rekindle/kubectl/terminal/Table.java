@@ -5,8 +5,6 @@ import dev.rekindle.common.text.ColumnLayout;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Columns aligned as kubectl aligns them. */

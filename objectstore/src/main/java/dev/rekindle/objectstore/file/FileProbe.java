@@ -2,7 +2,6 @@ package dev.rekindle.objectstore.file;
 
 import dev.rekindle.objectstore.ProbeRun;
 
-import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
@@ -15,13 +14,9 @@ import dev.rekindle.objectstore.StoreProbe.Verdict;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.ReadableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 

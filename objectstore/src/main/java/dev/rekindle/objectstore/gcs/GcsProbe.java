@@ -3,7 +3,6 @@ package dev.rekindle.objectstore.gcs;
 import dev.rekindle.objectstore.ProbeRun;
 
 import com.google.api.client.http.HttpResponse;
-import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.Checksum;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
@@ -17,16 +16,12 @@ import dev.rekindle.objectstore.StoreProbe.Verdict;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.ReadableByteChannel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 

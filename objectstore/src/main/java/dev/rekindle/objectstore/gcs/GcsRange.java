@@ -13,14 +13,10 @@ import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.gcs.Retries.Attempts;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.ClosedChannelException;
-import java.nio.channels.ReadableByteChannel;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /** A range of one generation. Verifies the store's checksum if the whole object is read. */
 final class GcsRange extends ResumingRange {

@@ -1,9 +1,10 @@
 package dev.rekindle.engine.generations;
 
+import dev.rekindle.cli.store.TicketSource;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.backup.SavedSnapshot;
-import dev.rekindle.cli.snapshot.RestoreSource;
 import dev.rekindle.engine.InProcessRestore;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.request.ExistingData;
@@ -72,7 +73,7 @@ final class MemberRestore {
                 plan.token(),
                 method.isInPlace() ? ExistingData.ARCHIVE : ExistingData.REFUSE,
                 method.bump(),
-                RestoreSource.expectations(backup.backup().manifest()));
+                TicketSource.expectations(backup.backup().manifest()));
         InProcessRestore.member(backup.file(), etcd.dataDir(), plan, etcd.plan(), options);
     }
 

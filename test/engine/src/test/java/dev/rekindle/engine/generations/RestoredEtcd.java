@@ -1,5 +1,7 @@
 package dev.rekindle.engine.generations;
 
+import dev.rekindle.cli.store.TicketSource;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.backup.BackupListener;
@@ -10,7 +12,6 @@ import dev.rekindle.backup.SnapshotSaveRequest;
 import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.manifest.Manifest;
-import dev.rekindle.cli.snapshot.RestoreSource;
 import dev.rekindle.engine.InProcessRestore;
 import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.testing.ClusterPlan;
@@ -98,7 +99,7 @@ final class RestoredEtcd implements AutoCloseable {
         Path root = directory.resolve("members-" + generation);
         ClusterPlan plan = ClusterPlan.loopback(members).withToken("restore-" + generation);
         for (MemberPlan member : plan.members()) {
-            Expectations recorded = RestoreSource.expectations(backup.backup().manifest());
+            Expectations recorded = TicketSource.expectations(backup.backup().manifest());
             InProcessRestore.member(backup.file(), root.resolve(member.name()), plan, member, recorded);
         }
 
