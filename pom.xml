@@ -26,6 +26,7 @@
     <module>localize</module>
     <module>objectstore</module>
     <module>backup</module>
+    <module>recovery</module>
     <module>api</module>
     <module>controller</module>
     <module>cli</module>
@@ -168,6 +169,11 @@
       <dependency>
         <groupId>dev.rekindle</groupId>
         <artifactId>rekindle-common</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rekindle</groupId>
+        <artifactId>rekindle-recovery</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

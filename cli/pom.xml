@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>dev.rekindle</groupId>
+      <artifactId>rekindle-recovery</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rekindle</groupId>
       <artifactId>rekindle-bbolt-reader</artifactId>
     </dependency>
     <dependency>

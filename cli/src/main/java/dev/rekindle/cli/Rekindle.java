@@ -1,8 +1,8 @@
 package dev.rekindle.cli;
 
-import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.cli.failure.UsageErrors;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.OutputClosedException;

@@ -1,12 +1,27 @@
 package dev.rekindle.cli.drill;
 
-import dev.rekindle.cli.store.TicketSource;
+import dev.rekindle.recovery.drill.Drill;
+import dev.rekindle.recovery.drill.DrillCluster;
+import dev.rekindle.recovery.drill.DrillFiles;
+import dev.rekindle.recovery.drill.DrillReport;
+import dev.rekindle.recovery.drill.DrillScenario;
+import dev.rekindle.recovery.drill.DrillStepResult;
+import dev.rekindle.recovery.drill.HtmlReport;
+import dev.rekindle.recovery.drill.JunitReport;
+import dev.rekindle.recovery.drill.LocalScenario;
+import dev.rekindle.recovery.drill.StoreScenario;
+import dev.rekindle.recovery.drill.UserBackup;
+import dev.rekindle.recovery.drill.UserSnapshot;
+import dev.rekindle.recovery.drill.UserSnapshotFile;
+import dev.rekindle.recovery.drill.UserSnapshotScenario;
+
+import dev.rekindle.recovery.lookup.TicketSource;
 
 import dev.rekindle.backup.etcd.Login;
 import dev.rekindle.backup.manifest.ManifestJson;
-import dev.rekindle.cli.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.cli.failure.CommandHints;
-import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.Pipes;
 import dev.rekindle.cli.store.DecryptKeyOptions;
 import dev.rekindle.cli.store.OtherToolOptions;

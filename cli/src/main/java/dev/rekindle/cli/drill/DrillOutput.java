@@ -1,5 +1,11 @@
 package dev.rekindle.cli.drill;
 
+import dev.rekindle.recovery.drill.DamageResult;
+import dev.rekindle.recovery.drill.DrillReport;
+import dev.rekindle.recovery.drill.DrillStepResult;
+import dev.rekindle.recovery.drill.DrillVerdict;
+import dev.rekindle.recovery.drill.Fact;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.TextOutput;

@@ -1,9 +1,4 @@
-/**
- * Disaster recovery drills against a real etcd.
- *
- * <p>{@link dev.rekindle.cli.drill.Drill} runs the steps and produces a {@link dev.rekindle.cli.drill.DrillReport},
- * which can be rendered as HTML or JUnit XML. A drill only changes etcd processes and objects that it created.
- */
+/** {@code rekindle drill} and its output. */
 @NullMarked
 package dev.rekindle.cli.drill;
 

@@ -1,5 +1,8 @@
 package dev.rekindle.cli.failure;
 
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+
 import dev.rekindle.cli.terminal.PathConverter;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.url.StoreUrl;

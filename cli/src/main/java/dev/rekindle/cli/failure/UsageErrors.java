@@ -1,5 +1,7 @@
 package dev.rekindle.cli.failure;
 
+import dev.rekindle.recovery.failure.ErrorReport;
+
 import dev.rekindle.objectstore.url.StoreUrl;
 import java.util.List;
 import java.util.Map;

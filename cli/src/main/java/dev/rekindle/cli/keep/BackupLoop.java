@@ -1,6 +1,6 @@
 package dev.rekindle.cli.keep;
 
-import dev.rekindle.cli.store.Stores;
+import dev.rekindle.recovery.lookup.Stores;
 
 import dev.rekindle.backup.BackupEvent;
 import dev.rekindle.backup.BackupPipeline;
@@ -8,9 +8,9 @@ import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
-import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.cli.store.BackupOptionsMixin;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.OutputClosedException;

@@ -1,6 +1,6 @@
 package dev.rekindle.cli.keep;
 
-import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.common.text.ByteSize;
 import java.io.IOException;

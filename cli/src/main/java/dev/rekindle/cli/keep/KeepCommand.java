@@ -1,8 +1,8 @@
 package dev.rekindle.cli.keep;
 
 import dev.rekindle.backup.retention.RetentionPolicy;
-import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.EtcdOptions;
 import dev.rekindle.cli.store.BackupOptionsMixin;
 import dev.rekindle.cli.store.RetentionOptions;

@@ -5,7 +5,7 @@ import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.retention.PruneOutcome;
 import dev.rekindle.backup.retention.PruneReport.Pruned;
-import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Console.JsonContent;

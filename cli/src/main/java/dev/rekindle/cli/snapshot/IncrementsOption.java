@@ -1,8 +1,8 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.backup.catalogue.DruidDeltas;
-import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.common.process.ExitCode;
 import java.util.Collection;
 import java.util.Optional;

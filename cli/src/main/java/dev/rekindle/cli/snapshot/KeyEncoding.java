@@ -1,7 +1,7 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.terminal.Printable;
 import java.util.Base64;
 import java.util.HexFormat;

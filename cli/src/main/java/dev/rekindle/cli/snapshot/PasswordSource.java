@@ -1,7 +1,7 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.common.text.UserInput;
 import java.io.IOException;

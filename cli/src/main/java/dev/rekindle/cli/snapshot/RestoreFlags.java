@@ -2,9 +2,9 @@ package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.bbolt.SnapshotCorruptException.Kind;
-import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.localize.datadir.MemberFiles;
 import dev.rekindle.localize.disk.PosixDisk;

@@ -1,6 +1,6 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.cli.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.failure.UsageException;

@@ -1,7 +1,7 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.backup.verify.DeepScan;
-import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.source.SnapshotSource;

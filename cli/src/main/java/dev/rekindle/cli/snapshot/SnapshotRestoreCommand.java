@@ -1,10 +1,10 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
-import dev.rekindle.cli.store.TicketSource;
+import dev.rekindle.recovery.lookup.TicketSource;
 
-import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.localize.request.Expectations;

@@ -2,8 +2,8 @@ package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.backup.BackupOptions;
 import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
 import java.util.List;
 import picocli.CommandLine.Option;
 

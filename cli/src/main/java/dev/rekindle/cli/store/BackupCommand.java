@@ -1,5 +1,7 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.recovery.lookup.Stores;
+
 import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -11,9 +13,9 @@ import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.backup.spool.Spool;
 import dev.rekindle.bbolt.SnapshotCorruptException;
-import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.cli.snapshot.EtcdOptions;
 import dev.rekindle.cli.snapshot.ManifestPrinter;
 import dev.rekindle.cli.snapshot.SaveProgress;

@@ -1,5 +1,7 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.recovery.lookup.KeyFiles;
+
 import dev.rekindle.backup.encoding.DataKey;
 import dev.rekindle.backup.manifest.Manifest;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.recovery.lookup.Stores;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.Catalogue.Summary;

@@ -1,9 +1,12 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.recovery.lookup.Stores;
+import dev.rekindle.recovery.lookup.TicketSource;
+
 import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.catalogue.DruidDeltas;
-import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.IncrementsOption;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.localize.decode.UnpackedSource;

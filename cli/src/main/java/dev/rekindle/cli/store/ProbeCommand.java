@@ -1,7 +1,9 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.recovery.lookup.Stores;
+
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;

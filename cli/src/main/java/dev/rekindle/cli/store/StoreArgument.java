@@ -1,9 +1,9 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.cli.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.cli.failure.CommandHints;
-import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.cli.terminal.PathConverter;
 import dev.rekindle.objectstore.url.StoreUrl;
 import java.io.IOException;

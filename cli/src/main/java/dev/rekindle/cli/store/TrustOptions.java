@@ -1,5 +1,7 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.recovery.lookup.KeyFiles;
+
 import dev.rekindle.backup.manifest.ManifestVerifier;
 import java.io.IOException;
 import java.nio.file.Path;

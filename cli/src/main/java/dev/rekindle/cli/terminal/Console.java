@@ -1,6 +1,6 @@
 package dev.rekindle.cli.terminal;
 
-import dev.rekindle.cli.store.Caller;
+import dev.rekindle.recovery.lookup.Caller;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;

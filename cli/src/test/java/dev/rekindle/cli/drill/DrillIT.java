@@ -1,5 +1,18 @@
 package dev.rekindle.cli.drill;
 
+import dev.rekindle.recovery.drill.Drill;
+import dev.rekindle.recovery.drill.DrillCluster;
+import dev.rekindle.recovery.drill.DrillReport;
+import dev.rekindle.recovery.drill.DrillScenario;
+import dev.rekindle.recovery.drill.DrillSnapshots;
+import dev.rekindle.recovery.drill.DrillVerdict;
+import dev.rekindle.recovery.drill.Fact;
+import dev.rekindle.recovery.drill.LocalScenario;
+import dev.rekindle.recovery.drill.TemporaryEtcd;
+import dev.rekindle.recovery.drill.UserSnapshotFile;
+import dev.rekindle.recovery.drill.UserSnapshotScenario;
+import dev.rekindle.recovery.drill.Workload;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.common.process.ExitCode;

@@ -24,6 +24,7 @@ class DependencyRulesTest {
     private static final String LOCALIZE = "dev.rekindle.localize..";
     private static final String OBJECTSTORE = "dev.rekindle.objectstore..";
     private static final String BACKUP = "dev.rekindle.backup..";
+    private static final String RECOVERY = "dev.rekindle.recovery..";
     private static final String API = "dev.rekindle.api..";
     private static final String CONTROLLER = "dev.rekindle.controller..";
     private static final String KUBECTL = "dev.rekindle.kubectl..";
@@ -72,7 +73,11 @@ class DependencyRulesTest {
             .resideInAPackage(BACKUP)
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(LOCALIZE, "dev.rekindle.cli..");
+            .resideInAnyPackage(LOCALIZE, RECOVERY, "dev.rekindle.cli..");
+
+    /** Any program can run a drill or look up a backup. */
+    @ArchTest
+    static final ArchRule RECOVERY_DOES_NOT_USE_THE_COMMAND_LINE = noClasses().that().resideInAPackage(RECOVERY).should().dependOnClassesThat().resideInAnyPackage("dev.rekindle.cli..", "picocli..");
 
     @ArchTest
     static final ArchRule API_USES_ONLY_FABRIC8_AND_JACKSON = classes()
@@ -95,7 +100,7 @@ class DependencyRulesTest {
             .resideInAPackage(CONTROLLER)
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(LOCALIZE, "dev.rekindle.cli..");
+            .resideInAnyPackage(LOCALIZE, RECOVERY, "dev.rekindle.cli..");
 
     @ArchTest
     static final ArchRule NOTHING_USES_THE_CONTROLLER = noClasses()

@@ -1,6 +1,6 @@
 package dev.rekindle.engine.generations;
 
-import dev.rekindle.cli.store.TicketSource;
+import dev.rekindle.recovery.lookup.TicketSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,29 @@
+package dev.rekindle.recovery.drill;
+
+import java.util.List;
+
+/**
+ * The definition of a drill step.
+ *
+ * @param claim what a successful step shows, as a sentence without a full stop
+ * @param when whether it also runs after a failure
+ */
+record DrillStep(String claim, Action action, When when) {
+    /** Creates a step that depends on all earlier steps. */
+    DrillStep(String claim, Action action) {
+        this(claim, action, When.AFTER_SUCCESS);
+    }
+
+    enum When {
+        /** Runs only if all earlier steps passed. */
+        AFTER_SUCCESS,
+        /** Runs even after a failure. */
+        ALWAYS
+    }
+
+    /** Runs the step and returns its facts. Throws if the check fails. */
+    @FunctionalInterface
+    interface Action {
+        List<Fact> run() throws Exception;
+    }
+}

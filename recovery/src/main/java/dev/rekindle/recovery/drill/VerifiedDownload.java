@@ -1,0 +1,61 @@
+package dev.rekindle.recovery.drill;
+
+import dev.rekindle.backup.BackupResult;
+import dev.rekindle.backup.encoding.DataKey;
+import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.backup.verify.DeepScan;
+import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReports;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.snapshot.SnapshotReport;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Verifies a stored backup against its manifest while writing a decoded copy for the key comparison. */
+final class VerifiedDownload {
+    private VerifiedDownload() {}
+
+    /**
+     * Verifies and copies a backup.
+     *
+     * @param key the decryption key, or empty if it is not encrypted
+     * @param copy the file to create
+     * @throws CheckFailedException if it does not match its manifest
+     * @throws CommandFailedException if it is not a valid snapshot
+     * @throws IOException if the store or the disk fails
+     */
+    static SnapshotReport download(
+            ObjectStore store, StoredObject object, Manifest manifest, Optional<DataKey> key, Path copy)
+            throws IOException, CheckFailedException, CommandFailedException {
+        String name = store.location() + object.key();
+        SnapshotReport report;
+        try (FileChannel file = FileChannel.open(copy, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW)) {
+            report = DeepScan.of(store, object, manifest, key, bytes -> {
+                while (bytes.hasRemaining()) {
+                    file.write(bytes);
+                }
+            });
+        } catch (SnapshotCorruptException e) {
+            throw ErrorReports.ofSnapshot(name, e).asException();
+        }
+        List<Manifest.Difference> differences = manifest.verify(report);
+        if (!differences.isEmpty()) {
+            throw new CheckFailedException(name + " does not match its manifest: "
+                    + differences.stream().map(Object::toString).collect(Collectors.joining("; ")));
+        }
+        return report;
+    }
+
+    /** Verifies and copies a backup that the drill has just taken. */
+    static SnapshotReport download(ObjectStore store, BackupResult backup, Path copy)
+            throws IOException, CheckFailedException, CommandFailedException {
+        return download(store, backup.object(), backup.manifest(), Optional.empty(), copy);
+    }
+}

@@ -1,0 +1,40 @@
+package dev.rekindle.recovery.lookup;
+
+import java.util.ArrayList;
+import dev.rekindle.backup.encoding.DataKey;
+import dev.rekindle.backup.manifest.ManifestVerifier.Demand;
+import java.io.IOException;
+import dev.rekindle.backup.encoding.KeyCheck;
+import java.util.List;
+import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.backup.manifest.ManifestVerifier;
+import java.util.Optional;
+import java.nio.file.Path;
+import dev.rekindle.backup.encoding.PrivateKeys;
+
+/**
+ * The files of the keys with which a backup is read.
+ *
+ * @param verifying public keys; if there are none, signatures are ignored
+ * @param decrypting private keys of recipients
+ */
+public record KeyFiles(List<Path> verifying, List<Path> decrypting) {
+    public KeyFiles {
+        verifying = List.copyOf(verifying);
+        decrypting = List.copyOf(decrypting);
+    }
+
+    /** Returns the verifier, or empty if signatures are ignored. */
+    public Optional<ManifestVerifier> verifier() throws IOException {
+        return verifying.isEmpty() ? Optional.empty() : Optional.of(ManifestVerifier.of(verifying, Demand.REQUIRED));
+    }
+
+    /** Unwraps and checks the backup's data key. Returns empty if the backup is not encrypted. */
+    public Optional<DataKey> dataKey(Manifest manifest) throws IOException {
+        List<PrivateKeys> keys = new ArrayList<>();
+        for (Path file : decrypting) {
+            keys.add(PrivateKeys.read(file));
+        }
+        return KeyCheck.dataKey(manifest, keys);
+    }
+}
