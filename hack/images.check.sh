@@ -16,7 +16,7 @@ check() { # NAME...
       case " $TESTS " in
         *" $name "*) try_out_test_image "$name" "$root" ;;
         *)
-          # shellcheck disable=SC1090 # one of hack/images.d
+          # shellcheck disable=SC1090 # one of packaging/images
           . "$RECIPES/$name"
           only_java "$root"
           lists_its_materials "$name" "$root"
@@ -41,7 +41,7 @@ measure() { # NAME...
       root=$OUT/$name.check
       mapfile -t USERS < <(users_of "$OUT/$name.tar")
       unpack "$OUT/$name.tar" "$root"
-      # shellcheck disable=SC1090 # one of hack/images.d
+      # shellcheck disable=SC1090 # one of packaging/images
       . "$RECIPES/$name"
       mkdir -p "$root/tmp/lab"
       start_up "$root"

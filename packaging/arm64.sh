@@ -5,6 +5,15 @@
 ARM64_ROOT=$REKINDLE_CACHE/packages/arm64-root
 DEBIAN_KEYRING=/usr/share/keyrings/debian-archive-keyring.gpg
 
+# Prints the Debian mirror that apt is configured with, or REKINDLE_DEBIAN_MIRROR.
+debian_mirror() {
+  local mirror=${REKINDLE_DEBIAN_MIRROR:-}
+  # shellcheck disable=SC2016 # a field of apt
+  [ -n "$mirror" ] || mirror=$(apt-get indextargets --no-release-info --format '$(REPO_URI)' 2>/dev/null | sed -n '\,/debian/$,{p;q}') || true
+  [ -n "$mirror" ] || die "apt knows no Debian mirror on this machine; set REKINDLE_DEBIAN_MIRROR (a release needs none with REKINDLE_ARCHITECTURES=amd64)"
+  printf '%s' "$mirror"
+}
+
 need_arm64_jdk() {
   local otherwise='leave arm64 out with REKINDLE_ARCHITECTURES=amd64'
   need qemu-aarch64-static qemu-user-static "$otherwise"

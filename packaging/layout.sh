@@ -1,17 +1,13 @@
 # shellcheck shell=bash
 # Lays out the self-contained folder of both programs from the jars as built. Source it after hack/lib.sh, and call use_jdk and need_runtime.
 
-PACKAGING=$REKINDLE_ROOT/packaging
-# shellcheck source=packaging/cache.sh
-. "$PACKAGING/cache.sh"
+# shellcheck source=packaging/runtime.sh
+. "$REKINDLE_ROOT/packaging/runtime.sh"
 # shellcheck source=packaging/arm64.sh
 . "$PACKAGING/arm64.sh"
 
-# The stores' clients need java.sql. They refer to java.desktop too, but never load it.
-JDK_MODULES=java.base,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.sql,java.xml,jdk.httpserver,jdk.net,jdk.unsupported
 # The kernel of RHEL 7, the oldest system whose glibc can run the JDK.
 MIN_KERNEL=3.10
-PUBLIC_CAS=/usr/share/ca-certificates/mozilla
 # Every file gets this time. Java ignores an AOT cache if a jar's time has changed.
 TIMESTAMP=$(pom_property project.build.outputTimestamp)
 declare -A CPU_OF=([amd64]=x86_64 [arm64]=aarch64)
@@ -32,8 +28,6 @@ need_runtime() { # ARCH
   make_directory "$REKINDLE_CACHE/packages" "set REKINDLE_CACHE to one"
   [ "$1" = "$(native_architecture)" ] || need_arm64_jdk
 }
-
-short_java() { LC_ALL=C.UTF-8 "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "$@"; }
 
 # Copies a module's jars, and writes lib/PROGRAM.jar, whose manifest holds the program's class path in a fixed order.
 add_program() { # FOLDER PROGRAM MODULE MAIN_CLASS
@@ -72,16 +66,6 @@ lay_out_programs() { # FOLDER
     >"$doc/THIRD-PARTY-NOTICES"
 }
 
-# The modules are not compressed: they load faster, and the archives are smaller.
-link_runtime() { # DIRECTORY
-  say "linking the runtime from $TARGET_JDK"
-  "${EMULATOR[@]}" "$TARGET_JDK/bin/jlink" -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 --add-modules "$JDK_MODULES" --no-man-pages --no-header-files \
-    --exclude-files '**.debuginfo' --output "$1" >&2 || die "jlink failed; see above, or set JAVA_HOME to another JDK 25, such as Temurin"
-  find "$1/bin" -type f ! -name java -delete
-  # On Debian a JDK has the machine's trust store, which may include private CAs. Those must not be shipped.
-  [ ! -d "$PUBLIC_CAS" ] || short_java "$PACKAGING/tools/TrustStore.java" "$PUBLIC_CAS" "$1/lib/security/cacerts"
-}
-
 # Prints the newest symbol version of glibc that the runtime's ELF files refer to.
 min_glibc() { # FOLDER
   LC_ALL=C grep -raoh --exclude=modules 'GLIBC_2\.[0-9]*' "$1"/runtime/{bin,lib} | cut -d_ -f2 | sort -V | tail -n 1
@@ -93,31 +77,29 @@ class_list() {
 }
 
 # Creates an AOT cache from the training's classes, and from its list in packaging/classes if it has one. Call it in the training's directory.
-dump_cache() { # PROGRAM CACHE JAVA...
-  local program=$1 cache=../lib/$2.aot list=$PACKAGING/classes/$2.classes linking=()
+create_cache() { # PROGRAM CACHE
+  local cache=../lib/$2.aot list=$PACKAGING/classes/$2.classes linking=()
   [ -f "$list" ] || list=/dev/null
   cat recorded "$list" | class_list >classes || return
   if [ "$2" = "$LINKED_CACHE" ]; then
-    short_java "$REKINDLE_ROOT/hack/images.d/ClassList.java" link classes "${PWD%/*}/runtime" ../lib/jars/*.jar >linked && mv linked classes || return
+    class_list_tool link classes "${PWD%/*}/runtime" ../lib/jars/*.jar >linked && mv linked classes || return
     linking=(-XX:+AOTClassLinking)
   fi
-  shift 2
-  "$@" -Xshare:dump "${linking[@]}" -XX:SharedClassListFile=classes -XX:SharedArchiveFile="$cache" &&
-    "$@" -XX:AOTMode=on -XX:AOTCache="$cache" -jar "${PWD%/*}/lib/$program.jar" --version
+  dump_cache classes "$cache" "${linking[@]}" && "${JAVA[@]}" -XX:AOTMode=on -XX:AOTCache="$cache" -jar "${PWD%/*}/lib/$1.jar" --version
 }
 
 # Records a program's AOT caches. The empty environment keeps the builder's credentials and clusters out of it.
 train() { # FOLDER PROGRAM TRAINING_CLASS [ARGUMENT...]
-  local folder=$1 program=$2 lab=$1/training java cache
+  local folder=$1 program=$2 lab=$1/training JAVA cache
   shift 2
   # shellcheck disable=SC2054 # the commas belong to options
-  java=(env -i PATH="$PATH" HOME="$lab" LC_ALL=C.UTF-8
+  JAVA=(env -i PATH="$PATH" HOME="$lab" LC_ALL=C.UTF-8
     "${EMULATOR[@]}" "$folder/runtime/bin/java" "@$folder/lib/java.options" -Xlog:aot=error,cds=error:stderr -Duser.home="$lab" -cp "$folder/lib/$program.jar")
   mkdir -p "$lab/store"
-  gzip -dc "$REKINDLE_ROOT/hack/images.d/training.db.gz" >"$lab/good.db"
+  training_snapshot "$lab/good.db"
   (
-    cd "$lab" && "${java[@]}" -XX:TieredStopAtLevel=1 -XX:DumpLoadedClassList=recorded "$@" || exit
-    for cache in ${CACHES_OF[$program]}; do dump_cache "$program" "$cache" "${java[@]}" || exit; done
+    cd "$lab" && record_classes recorded -XX:TieredStopAtLevel=1 "$@" || exit
+    for cache in ${CACHES_OF[$program]}; do create_cache "$program" "$cache" || exit; done
   ) >"$lab/log" 2>&1 || {
     tail -n 20 "$lab/log" >&2
     die "the AOT cache of $program could not be created; see above"
@@ -132,15 +114,12 @@ normalize() { # FOLDER
 
 # Adds the runtime, the launchers and the AOT caches to a folder of lay_out_programs.
 lay_out_runtime() { # FOLDER ARCH
-  local folder=$1 arch=$2 runtime program glibc TARGET_JDK=$JAVA_HOME EMULATOR=()
+  local folder=$1 arch=$2 program glibc TARGET_JDK=$JAVA_HOME EMULATOR=()
   [ "$arch" = "$(native_architecture)" ] || use_arm64_jdk
-  runtime=$REKINDLE_CACHE/packages/runtime-$arch-$({
-    echo "$JDK_MODULES" "$PUBLIC_CAS"/*
-    declare -f link_runtime
-    cat "$TARGET_JDK/release" "$PACKAGING/tools/TrustStore.java"
-  } | sha256sum | cut -c1-16)
-  cached "$runtime" link_runtime
-  cp -RL "$runtime" "$folder/runtime"
+  # The modules are not compressed: they load faster, and the archives are smaller.
+  link_runtime "$TARGET_JDK" "$CLIENT_MODULES,java.security.jgss,jdk.httpserver" --exclude-files '**.debuginfo'
+  cp -RL "$RUNTIME" "$folder/runtime"
+  trust_public_cas "$folder/runtime"
   glibc=$(min_glibc "$folder") || die "$TARGET_JDK is not linked to glibc; set JAVA_HOME to a JDK that is, or run hack/rekindle instead"
   for program in rekindle kubectl-rekindle; do
     sed "s/@PROGRAM@/$program/g; s/@ARCH@/$arch/g; s/@CPU@/${CPU_OF[$arch]}/g; s/@KERNEL@/$MIN_KERNEL/g; s/@GLIBC@/$glibc/g; s/@TIMESTAMP@/$TIMESTAMP/g" \

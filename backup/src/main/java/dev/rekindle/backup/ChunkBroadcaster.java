@@ -1,12 +1,11 @@
 package dev.rekindle.backup;
 
-import java.nio.ByteBuffer;
-import java.io.IOException;
-import java.util.function.LongConsumer;
-import java.util.Map;
-
 import dev.rekindle.common.stream.Pipeline;
 import dev.rekindle.common.stream.Stage;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.function.LongConsumer;
 
 /** Sends the bytes of a backup through a {@link Pipeline}. */
 public final class ChunkBroadcaster {

@@ -1,13 +1,12 @@
 package dev.rekindle.backup;
 
-import java.util.Map;
-
 import dev.rekindle.backup.encoding.EncodedUpload;
 import dev.rekindle.backup.etcd.SnapshotStream;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.SnapshotScanner;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
@@ -39,8 +38,17 @@ final class SnapshotTransfer {
     /** Reads the whole stream and returns the scan report. The caller completes or aborts the upload. */
     SnapshotReport run() throws IOException {
         long total = stream.totalBytes();
-        ChunkBroadcaster.sendAll(stream::read, Map.of("backup-digest", (bytes, _) -> scanner.updateDigest(bytes), "backup-pages", (bytes, _) -> scanPages(bytes), "backup-upload", (bytes, _) -> upload.write(bytes)), received -> listener.on(new BackupEvent.Received(received, total, spooled.getAsLong())));
-SnapshotReport report = scanner.finish();
+        ChunkBroadcaster.sendAll(
+                stream::read,
+                Map.of(
+                        "backup-digest",
+                        (bytes, _) -> scanner.updateDigest(bytes),
+                        "backup-pages",
+                        (bytes, _) -> scanPages(bytes),
+                        "backup-upload",
+                        (bytes, _) -> upload.write(bytes)),
+                received -> listener.on(new BackupEvent.Received(received, total, spooled.getAsLong())));
+        SnapshotReport report = scanner.finish();
         if (report.size() != total) {
             throw new IllegalStateException("the scanner saw " + report.size() + " of " + total + " bytes");
         }

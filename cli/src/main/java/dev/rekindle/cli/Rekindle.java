@@ -1,8 +1,5 @@
 package dev.rekindle.cli;
 
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.cli.failure.UsageErrors;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.OutputClosedException;
@@ -12,6 +9,9 @@ import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.ProcessExit;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReports;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.Writer;

@@ -1,5 +1,6 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.common.net.ProxyUrl;
 import dev.rekindle.common.ticket.TicketContent;
 import dev.rekindle.common.ticket.TicketFile;
 import dev.rekindle.localize.decode.DecodedSource;
@@ -13,7 +14,6 @@ import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SnapshotSource;
-import dev.rekindle.common.net.ProxyUrl;
 import dev.rekindle.localize.source.SourceTrustStore;
 import dev.rekindle.localize.source.TicketRenewalSource;
 import dev.rekindle.snapshot.EtcdMinor;

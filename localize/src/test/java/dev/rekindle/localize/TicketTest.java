@@ -3,6 +3,7 @@ package dev.rekindle.localize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.rekindle.common.net.ProxyUrl;
 import dev.rekindle.localize.decode.DecodedSource;
 import dev.rekindle.localize.decode.Encoding;
 import dev.rekindle.localize.failure.UsageException;
@@ -12,7 +13,6 @@ import dev.rekindle.localize.request.ExistingData;
 import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.HttpSource;
-import dev.rekindle.common.net.ProxyUrl;
 import dev.rekindle.snapshot.EtcdMinor;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,13 +1,13 @@
 package dev.rekindle.objectstore;
 
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import java.util.Comparator;
-import java.time.Duration;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ReadableByteChannel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.nio.channels.ReadableByteChannel;
 
 /** The steps that the probes of all stores share, and their findings so far. */
 public final class ProbeRun {
@@ -76,6 +76,11 @@ public final class ProbeRun {
 
     /** Returns the findings in the order of their checks. */
     public StoreProbe result(Optional<Duration> clockSkew) {
-        return new StoreProbe(store.location(), findings.stream().sorted(Comparator.comparing(StoreProbe.Finding::check)).toList(), clockSkew);
+        return new StoreProbe(
+                store.location(),
+                findings.stream()
+                        .sorted(Comparator.comparing(StoreProbe.Finding::check))
+                        .toList(),
+                clockSkew);
     }
 }

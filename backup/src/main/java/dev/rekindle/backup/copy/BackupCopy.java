@@ -1,11 +1,8 @@
 package dev.rekindle.backup.copy;
 
-import java.util.Map;
-
 import dev.rekindle.backup.BackupException;
 import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.ChunkBroadcaster;
-
 import dev.rekindle.backup.Publication;
 import dev.rekindle.backup.catalogue.ManifestReader;
 import dev.rekindle.backup.catalogue.ManifestReader.Reading;
@@ -30,6 +27,7 @@ import dev.rekindle.snapshot.SnapshotScanner;
 import java.io.IOException;
 import java.nio.channels.ReadableByteChannel;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
@@ -167,8 +165,17 @@ public final class BackupCopy {
 
     private void copySnapshot(ReadableByteChannel in, Upload upload, Source source) throws IOException {
         var scanner = new SnapshotScanner(ScanOptions.snapshot().collectingRows(DeepScan.ROW_BUDGET_BYTES));
-        ChunkBroadcaster.sendAll(in::read, Map.of("copy-digest", (bytes, _) -> scanner.updateDigest(bytes), "copy-pages", (bytes, _) -> scanner.updatePages(bytes), "copy-upload", (bytes, _) -> upload.write(bytes)), progress);
-List<Manifest.Difference> differences = source.described().verify(scanner.finish());
+        ChunkBroadcaster.sendAll(
+                in::read,
+                Map.of(
+                        "copy-digest",
+                        (bytes, _) -> scanner.updateDigest(bytes),
+                        "copy-pages",
+                        (bytes, _) -> scanner.updatePages(bytes),
+                        "copy-upload",
+                        (bytes, _) -> upload.write(bytes)),
+                progress);
+        List<Manifest.Difference> differences = source.described().verify(scanner.finish());
         if (!differences.isEmpty()) {
             throw differs(source, differences.stream().map(Object::toString).collect(Collectors.joining("; ")));
         }
@@ -176,8 +183,15 @@ List<Manifest.Difference> differences = source.described().verify(scanner.finish
 
     private void copyBytes(ReadableByteChannel in, Upload upload, Source source) throws IOException {
         var digest = new Sha256();
-        ChunkBroadcaster.sendAll(in::read, Map.of("copy-digest", (bytes, _) -> digest.update(bytes), "copy-upload", (bytes, _) -> upload.write(bytes)), progress);
-requireEqual(source, "object.sha256", source.described().object().sha256(), digest.hex());
+        ChunkBroadcaster.sendAll(
+                in::read,
+                Map.of(
+                        "copy-digest",
+                        (bytes, _) -> digest.update(bytes),
+                        "copy-upload",
+                        (bytes, _) -> upload.write(bytes)),
+                progress);
+        requireEqual(source, "object.sha256", source.described().object().sha256(), digest.hex());
     }
 
     private static void requireName(CopyRequest request, Source source) throws CopyException {

@@ -1,9 +1,6 @@
 package dev.rekindle.cli.archive;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
@@ -13,6 +10,9 @@ import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.localize.datadir.KeptData;
 import dev.rekindle.localize.datadir.OldData;
 import dev.rekindle.localize.disk.PosixDisk;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

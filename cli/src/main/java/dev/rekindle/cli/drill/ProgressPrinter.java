@@ -3,7 +3,6 @@ package dev.rekindle.cli.drill;
 import dev.rekindle.recovery.drill.DrillStepResult;
 import dev.rekindle.recovery.drill.DrillVerdict;
 import dev.rekindle.recovery.drill.HtmlReport;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

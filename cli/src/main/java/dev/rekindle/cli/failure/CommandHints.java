@@ -1,11 +1,10 @@
 package dev.rekindle.cli.failure;
 
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-
 import dev.rekindle.cli.terminal.PathConverter;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,16 +1,11 @@
 package dev.rekindle.cli.keep;
 
-import dev.rekindle.recovery.lookup.Stores;
-
 import dev.rekindle.backup.BackupEvent;
 import dev.rekindle.backup.BackupPipeline;
 import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.cli.store.BackupOptionsMixin;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.OutputClosedException;
@@ -18,6 +13,10 @@ import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReports;
+import dev.rekindle.recovery.lookup.Stores;
 import dev.rekindle.timetable.Timetable;
 import java.io.IOException;
 import java.time.Duration;

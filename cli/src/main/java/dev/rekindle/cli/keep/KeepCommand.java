@@ -1,8 +1,6 @@
 package dev.rekindle.cli.keep;
 
 import dev.rekindle.backup.retention.RetentionPolicy;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.EtcdOptions;
 import dev.rekindle.cli.store.BackupOptionsMixin;
 import dev.rekindle.cli.store.RetentionOptions;
@@ -13,6 +11,8 @@ import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.timetable.Timetable;
 import java.nio.file.Path;
 import java.time.InstantSource;

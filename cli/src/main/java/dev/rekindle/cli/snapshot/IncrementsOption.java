@@ -1,9 +1,9 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.backup.catalogue.DruidDeltas;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.common.process.ExitCode;
 import java.util.Collection;
 import java.util.Optional;
 import picocli.CommandLine.Option;

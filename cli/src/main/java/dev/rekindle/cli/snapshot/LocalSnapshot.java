@@ -2,14 +2,14 @@ package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.bbolt.SnapshotCorruptException.Kind;
-import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.cli.failure.CommandHints;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.source.SnapshotSource;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.TrailerPolicy;
 import dev.rekindle.snapshot.packed.FileKind;

@@ -1,11 +1,11 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Streams;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.SnapshotStream;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

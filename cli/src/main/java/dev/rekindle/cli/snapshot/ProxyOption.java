@@ -1,9 +1,9 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.common.net.ProxyUrl;
 import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.source.HttpSource;
-import dev.rekindle.common.net.ProxyUrl;
 import dev.rekindle.objectstore.net.ProxyVariable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

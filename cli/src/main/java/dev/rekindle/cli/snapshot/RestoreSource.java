@@ -1,12 +1,12 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SnapshotSource;
+import dev.rekindle.recovery.failure.CommandFailedException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -41,5 +41,4 @@ public final class RestoreSource {
                     "the snapshot URL is malformed; use https://host/path, in shell quotes and without user or password");
         }
     }
-
-    }
+}

@@ -1,11 +1,11 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.backup.verify.DeepScan;
-import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.SnapshotStream;
+import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.snapshot.AlignedBuffers;
 import dev.rekindle.snapshot.KeyCounts;
 import dev.rekindle.snapshot.ScanOptions;

@@ -1,12 +1,12 @@
 package dev.rekindle.cli.snapshot;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.KeyValueList;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.TextOutput;
+import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.snapshot.KeyValue;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dev.rekindle.cli.snapshot;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Table;
 import dev.rekindle.cli.terminal.Table.Column;
 import dev.rekindle.cli.terminal.TextOutput;
+import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.SnapshotFile;
 import java.io.IOException;

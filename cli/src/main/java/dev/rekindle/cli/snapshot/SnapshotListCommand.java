@@ -1,7 +1,6 @@
 package dev.rekindle.cli.snapshot;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.RowOutput.RowDetail;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
@@ -11,6 +10,7 @@ import dev.rekindle.cli.terminal.Table;
 import dev.rekindle.cli.terminal.Table.Column;
 import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.common.text.ShellWord;
+import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.snapshot.Row;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,15 +1,14 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
-import dev.rekindle.recovery.lookup.TicketSource;
-
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.lookup.TicketSource;
 import dev.rekindle.snapshot.TrailerPolicy;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,5 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.recovery.lookup.Stores;
-
-import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
-
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.BackupPipeline;
 import dev.rekindle.backup.BackupRequest;
@@ -13,9 +9,6 @@ import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.backup.spool.Spool;
 import dev.rekindle.bbolt.SnapshotCorruptException;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.cli.snapshot.EtcdOptions;
 import dev.rekindle.cli.snapshot.ManifestPrinter;
 import dev.rekindle.cli.snapshot.SaveProgress;
@@ -23,9 +16,14 @@ import dev.rekindle.cli.snapshot.WithoutQuorumOption;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReports;
+import dev.rekindle.recovery.lookup.Stores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

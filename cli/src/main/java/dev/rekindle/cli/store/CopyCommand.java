@@ -1,8 +1,5 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.recovery.lookup.BackupFinder;
-import dev.rekindle.recovery.lookup.Stores;
-
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.copy.BackupCopy;
@@ -13,9 +10,6 @@ import dev.rekindle.backup.copy.CopySignature;
 import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.backup.manifest.ManifestVerifier;
 import dev.rekindle.bbolt.SnapshotCorruptException;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
@@ -25,6 +19,11 @@ import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReports;
+import dev.rekindle.recovery.lookup.BackupFinder;
+import dev.rekindle.recovery.lookup.Stores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -85,8 +84,7 @@ final class CopyCommand implements Subcommand {
         StoreUrl target = StoreArgument.parse(to);
         try (BackupFinder.OpenBackup found = BackupFinder.find(StoreArgument.parse(from), trust.verifier(), console)) {
             String name = found.key().name();
-            StoreUrl.Opened opened =
-                    Stores.openObject(target.isDirectory() ? target.resolve(name) : target, console);
+            StoreUrl.Opened opened = Stores.openObject(target.isDirectory() ? target.resolve(name) : target, console);
             if (!target.isDirectory()) {
                 requireBackupName(found.key(), opened);
             }

@@ -1,9 +1,8 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.recovery.lookup.KeyFiles;
-
 import dev.rekindle.backup.encoding.DataKey;
 import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.recovery.lookup.KeyFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +27,10 @@ public final class DecryptKeyOptions {
      * encrypted.
      */
     public Optional<DataKey> dataKey(Manifest manifest) throws IOException {
-        return new KeyFiles(List.of(), files).dataKey(manifest); }
+        return new KeyFiles(List.of(), files).dataKey(manifest);
+    }
 
-List<Path> files() { return files; }
+    List<Path> files() {
+        return files;
+    }
 }

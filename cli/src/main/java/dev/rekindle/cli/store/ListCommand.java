@@ -1,7 +1,5 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.recovery.lookup.Stores;
-
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.Catalogue.Summary;
@@ -19,6 +17,7 @@ import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.recovery.lookup.Stores;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -1,12 +1,7 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.recovery.lookup.Stores;
-import dev.rekindle.recovery.lookup.TicketSource;
-
 import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.catalogue.DruidDeltas;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.IncrementsOption;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.localize.decode.UnpackedSource;
@@ -16,6 +11,10 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.lookup.Stores;
+import dev.rekindle.recovery.lookup.TicketSource;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,6 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.recovery.lookup.Stores;
-
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
@@ -16,6 +13,8 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoreProbe.Finding;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.lookup.Stores;
 import java.io.IOException;
 import java.util.Locale;
 import picocli.CommandLine.Command;

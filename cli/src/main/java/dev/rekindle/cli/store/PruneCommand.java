@@ -1,7 +1,5 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.recovery.lookup.Stores;
-
 import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.retention.Candidates;
@@ -13,9 +11,6 @@ import dev.rekindle.backup.retention.PruneReport;
 import dev.rekindle.backup.retention.PruneReport.Pruned;
 import dev.rekindle.backup.retention.RetentionPlan;
 import dev.rekindle.backup.retention.RetentionPolicy;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
@@ -23,6 +18,10 @@ import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReports;
+import dev.rekindle.recovery.lookup.Stores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

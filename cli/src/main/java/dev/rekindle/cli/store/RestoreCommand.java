@@ -1,21 +1,19 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.recovery.lookup.BackupFinder;
-import dev.rekindle.recovery.lookup.TicketSource;
-
-import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
-
 import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.backup.manifest.ManifestVerifier;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.RestoreFlags;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.TlsPreloader;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.lookup.BackupFinder;
+import dev.rekindle.recovery.lookup.TicketSource;
 import dev.rekindle.snapshot.TrailerPolicy;
 import java.io.IOException;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.cli.failure.CommandHints;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.cli.terminal.PathConverter;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -45,5 +45,4 @@ public final class StoreArgument {
             throw ErrorReports.ofFile(path.toString(), e).asException();
         }
     }
-
-    }
+}

@@ -1,8 +1,7 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.recovery.lookup.KeyFiles;
-
 import dev.rekindle.backup.manifest.ManifestVerifier;
+import dev.rekindle.recovery.lookup.KeyFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,8 +25,11 @@ public final class TrustOptions {
 
     /** Returns the verifier, or empty if no key was specified and signatures are ignored. */
     public Optional<ManifestVerifier> verifier() throws IOException {
-        return new KeyFiles(publicKeys, List.of()).verifier(); }
+        return new KeyFiles(publicKeys, List.of()).verifier();
+    }
 
-/** Returns these keys together with those for decryption. */
-public KeyFiles and(DecryptKeyOptions decryption) { return new KeyFiles(publicKeys, decryption.files()); }
+    /** Returns these keys together with those for decryption. */
+    public KeyFiles and(DecryptKeyOptions decryption) {
+        return new KeyFiles(publicKeys, decryption.files());
+    }
 }

@@ -1,8 +1,5 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.recovery.lookup.BackupFinder;
-import dev.rekindle.recovery.lookup.Stores;
-
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.Catalogue;
@@ -13,8 +10,6 @@ import dev.rekindle.backup.encoding.EncodingException;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.verify.DeepScan;
 import dev.rekindle.bbolt.SnapshotCorruptException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.cli.store.BackupVerdict.Validity;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
@@ -28,6 +23,10 @@ import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReports;
+import dev.rekindle.recovery.lookup.BackupFinder;
+import dev.rekindle.recovery.lookup.Stores;
 import dev.rekindle.snapshot.SnapshotReport;
 import java.io.IOException;
 import java.util.ArrayList;

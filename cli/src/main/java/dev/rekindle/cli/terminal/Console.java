@@ -1,7 +1,5 @@
 package dev.rekindle.cli.terminal;
 
-import dev.rekindle.recovery.lookup.Caller;
-
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.PrettyPrinter;
@@ -13,6 +11,7 @@ import com.fasterxml.jackson.core.util.Separators;
 import dev.rekindle.cli.terminal.OutputOptions.Detail;
 import dev.rekindle.cli.terminal.OutputOptions.ProgressMode;
 import dev.rekindle.cli.terminal.ProgressBar.ProgressStyle;
+import dev.rekindle.recovery.lookup.Caller;
 import java.io.BufferedWriter;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -60,7 +59,8 @@ public final class Console implements Caller {
         return streams.out();
     }
 
-    @Override public Map<String, String> environment() {
+    @Override
+    public Map<String, String> environment() {
         return streams.environment();
     }
 
@@ -144,7 +144,8 @@ public final class Console implements Caller {
     }
 
     /** Prints one line to stderr. An active progress bar is redrawn below it. */
-    @Override public void note(String text) {
+    @Override
+    public void note(String text) {
         err.print(Printable.sanitize(text) + "\n");
     }
 

@@ -1,7 +1,6 @@
 package dev.rekindle.cli.terminal;
 
 import dev.rekindle.common.text.ColumnLayout;
-
 import dev.rekindle.common.text.ColumnLayout.Alignment;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +16,8 @@ public final class Table {
     private static final int GAP = 2;
 
     private final TextOutput out;
-    private final int columnCount; private final ColumnLayout layout;
+    private final int columnCount;
+    private final ColumnLayout layout;
     private final List<List<String>> buffered = new ArrayList<>();
 
     /** A column's heading and alignment. */
@@ -31,12 +31,11 @@ public final class Table {
         }
     }
 
-    
-
     /** Creates a table whose first row is the headings. */
     public Table(TextOutput out, Column... columns) {
         this.out = out;
-        this.columnCount = columns.length; this.layout = new ColumnLayout(Arrays.stream(columns).map(Column::side).toList(), GAP);
+        this.columnCount = columns.length;
+        this.layout = new ColumnLayout(Arrays.stream(columns).map(Column::side).toList(), GAP);
         buffered.add(Arrays.stream(columns).map(Column::heading).toList());
     }
 
@@ -52,5 +51,10 @@ public final class Table {
     }
 
     /** Prints the buffered rows. */
-    public void end() throws IOException { for (String line : layout.lines(buffered)) { out.line(line); } buffered.clear(); }
+    public void end() throws IOException {
+        for (String line : layout.lines(buffered)) {
+            out.line(line);
+        }
+        buffered.clear();
+    }
 }

@@ -1,5 +1,9 @@
 package dev.rekindle.cli.drill;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.recovery.drill.Drill;
 import dev.rekindle.recovery.drill.DrillCluster;
 import dev.rekindle.recovery.drill.DrillReport;
@@ -12,11 +16,6 @@ import dev.rekindle.recovery.drill.TemporaryEtcd;
 import dev.rekindle.recovery.drill.UserSnapshotFile;
 import dev.rekindle.recovery.drill.UserSnapshotScenario;
 import dev.rekindle.recovery.drill.Workload;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.rekindle.common.process.ExitCode;
-import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;

@@ -1,11 +1,10 @@
 package dev.rekindle.common.net;
 
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
-import java.nio.charset.StandardCharsets;
-import java.net.URISyntaxException;
-
-import java.net.URI;
 
 /**
  * An HTTP proxy, {@code http://[user:password@]host:port}. {@code toString} omits the login.
@@ -21,7 +20,10 @@ public record ProxyUrl(String host, int port, Optional<String> login) {
         if (!"http".equals(url.getScheme()) || url.getHost() == null || url.getPort() < 1 || url.getPort() > MAX_PORT) {
             throw new IllegalArgumentException(FORM);
         }
-        return new ProxyUrl(url.getHost(), url.getPort(), Optional.ofNullable(url.getUserInfo()).map(login -> login.contains(":") ? login : login + ":"));
+        return new ProxyUrl(
+                url.getHost(),
+                url.getPort(),
+                Optional.ofNullable(url.getUserInfo()).map(login -> login.contains(":") ? login : login + ":"));
     }
 
     /** Rejects another form without quoting it. */

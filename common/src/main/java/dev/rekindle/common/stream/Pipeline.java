@@ -1,8 +1,5 @@
 package dev.rekindle.common.stream;
 
-import java.util.function.Supplier;
-
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -11,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,12 +25,12 @@ public final class Pipeline implements AutoCloseable {
     private long position;
 
     /**
- * Starts a thread for each stage.
- *
- * @param stages by the name of their threads
- * @param chunks how far the fastest stage can be ahead of the slowest
- * @param allocator creates the buffer of each chunk
- */
+     * Starts a thread for each stage.
+     *
+     * @param stages by the name of their threads
+     * @param chunks how far the fastest stage can be ahead of the slowest
+     * @param allocator creates the buffer of each chunk
+     */
     public Pipeline(Map<String, Stage> stages, int chunks, Supplier<ByteBuffer> allocator) {
         free = new ArrayBlockingQueue<>(chunks);
         for (int i = 0; i < chunks; i++) {

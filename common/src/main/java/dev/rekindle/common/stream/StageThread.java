@@ -45,9 +45,11 @@ final class StageThread {
         while (thread.isAlive()) {
             try {
                 thread.join();
-            } catch (InterruptedException _) { interrupted = true;
-// The stage may be waiting for a store.
-thread.interrupt(); }
+            } catch (InterruptedException _) {
+                interrupted = true;
+                // The stage may be waiting for a store.
+                thread.interrupt();
+            }
         }
         if (interrupted) {
             Thread.currentThread().interrupt();

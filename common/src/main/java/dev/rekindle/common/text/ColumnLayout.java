@@ -9,7 +9,10 @@ public final class ColumnLayout {
     private final int[] widths;
 
     /** The side of its column that a cell touches. */
-    public enum Alignment { LEFT, RIGHT }
+    public enum Alignment {
+        LEFT,
+        RIGHT
+    }
 
     /** Creates a layout with {@code gap} spaces between two columns. */
     public ColumnLayout(List<Alignment> alignments, int gap) {

@@ -126,23 +126,28 @@ class PipelineTest {
     }
 
     @Test
-void passesAnInterruptOnToABlockedStage() throws Exception {
-var entered = new CountDownLatch(1);
-Map<String, Stage> stages = Map.of("blocked", (_, _) -> { entered.countDown(); awaitQuietly(new CountDownLatch(1)); });
+    void passesAnInterruptOnToABlockedStage() throws Exception {
+        var entered = new CountDownLatch(1);
+        Map<String, Stage> stages = Map.of("blocked", (_, _) -> {
+            entered.countDown();
+            awaitQuietly(new CountDownLatch(1));
+        });
 
-try (Pipeline pipeline = start(stages)) {
-pipeline.next().put((byte) 1);
-pipeline.submit();
-entered.await();
-Thread.currentThread().interrupt();
-}
+        try (Pipeline pipeline = start(stages)) {
+            pipeline.next().put((byte) 1);
+            pipeline.submit();
+            entered.await();
+            Thread.currentThread().interrupt();
+        }
 
-assertThat(Thread.interrupted()).isTrue();
-}
+        assertThat(Thread.interrupted()).isTrue();
+    }
 
-private static Pipeline start(Map<String, Stage> stages) { return new Pipeline(stages, CHUNKS, () -> ByteBuffer.allocate(100)); }
+    private static Pipeline start(Map<String, Stage> stages) {
+        return new Pipeline(stages, CHUNKS, () -> ByteBuffer.allocate(100));
+    }
 
-private static void awaitQuietly(CountDownLatch latch) throws IOException {
+    private static void awaitQuietly(CountDownLatch latch) throws IOException {
         try {
             latch.await();
         } catch (InterruptedException e) {

@@ -1,9 +1,8 @@
 package dev.rekindle.kubectl.terminal;
 
-import java.util.Collections;
 import dev.rekindle.common.text.ColumnLayout;
-
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,5 +26,6 @@ public final class Table {
     @Override
     public String toString() {
         var layout = new ColumnLayout(Collections.nCopies(rows.getFirst().size(), ColumnLayout.Alignment.LEFT), GAP);
-return String.join("\n", layout.lines(rows)); }
+        return String.join("\n", layout.lines(rows));
+    }
 }

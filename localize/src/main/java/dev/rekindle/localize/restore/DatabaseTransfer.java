@@ -1,15 +1,14 @@
 package dev.rekindle.localize.restore;
 
-import dev.rekindle.snapshot.AlignedBuffers;
-
+import dev.rekindle.common.stream.Pipeline;
+import dev.rekindle.common.stream.Stage;
 import dev.rekindle.localize.datadir.CrashPoint;
 import dev.rekindle.localize.datadir.DiskSteps;
 import dev.rekindle.localize.disk.DiskFile;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.source.SnapshotStream;
-import dev.rekindle.common.stream.Pipeline;
-import dev.rekindle.common.stream.Stage;
+import dev.rekindle.snapshot.AlignedBuffers;
 import dev.rekindle.snapshot.SnapshotScanner;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -55,7 +54,8 @@ final class DatabaseTransfer implements AutoCloseable {
     private long copy(SnapshotStream stream, Map<String, Stage> stages, OptionalLong limit)
             throws RestoreException, IOException, InterruptedException {
         OptionalLong size = stream.size();
-        try (Pipeline pipeline = new Pipeline(stages, shape.chunks(), () -> AlignedBuffers.allocate(shape.chunkBytes()))) {
+        try (Pipeline pipeline =
+                new Pipeline(stages, shape.chunks(), () -> AlignedBuffers.allocate(shape.chunkBytes()))) {
             boolean more = true;
             while (more) {
                 ByteBuffer chunk = pipeline.next();

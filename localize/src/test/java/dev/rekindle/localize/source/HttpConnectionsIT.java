@@ -1,10 +1,10 @@
 package dev.rekindle.localize.source;
 
-import dev.rekindle.common.net.ProxyUrl;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rekindle.common.net.ProxyUrl;
 import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TestCertificates;
 import java.io.EOFException;

@@ -1,12 +1,11 @@
 package dev.rekindle.objectstore.file;
 
-import dev.rekindle.objectstore.ProbeRun;
-
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
+import dev.rekindle.objectstore.ProbeRun;
 import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoreProbe.Check;
 import dev.rekindle.objectstore.StoreProbe.Finding;
@@ -22,28 +21,32 @@ import java.util.Set;
 
 /** Probes a directory with a temporary file. */
 final class FileProbe {
-    
 
     private final FileStore store;
     private final ObjectPrefix prefix;
     private final ProbeRun probe;
 
     FileProbe(FileStore store, ObjectPrefix prefix) {
-        this.store = store; this.probe = new ProbeRun(store);
+        this.store = store;
+        this.probe = new ProbeRun(store);
         this.prefix = prefix;
     }
 
     StoreProbe run() throws ObjectStoreException {
         ObjectKey key = StoreProbe.key(prefix);
-        Optional<StoredObject> stored = probe.put("a file was written, synced and published", () -> store.create(key, Metadata.NONE, ProbeRun.CANARY_BYTES));
+        Optional<StoredObject> stored = probe.put(
+                "a file was written, synced and published",
+                () -> store.create(key, Metadata.NONE, ProbeRun.CANARY_BYTES));
         if (stored.isPresent()) {
             checkOperations(stored.get());
         }
         probe.add(publicAccess());
-        return probe.result(Optional.empty()); }
+        return probe.result(Optional.empty());
+    }
 
-private void checkOperations(StoredObject stored) {
-probe.checkReads(stored, "size and version are reported");probe.attempt(Check.LIST, "the file is listed", () -> store.list(prefix));
+    private void checkOperations(StoredObject stored) {
+        probe.checkReads(stored, "size and version are reported");
+        probe.attempt(Check.LIST, "the file is listed", () -> store.list(prefix));
         try (Upload second = store.create(stored.key(), Metadata.NONE, 1)) {
             probe.add(Check.CREATE_ONLY, Verdict.BAD, "a write to an existing name was not rejected: " + second.key());
         } catch (ObjectStoreException e) {
@@ -76,5 +79,4 @@ probe.checkReads(stored, "size and version are reported");probe.attempt(Check.LI
             throw FileErrors.explain("inspect", directory, e);
         }
     }
-
-    }
+}

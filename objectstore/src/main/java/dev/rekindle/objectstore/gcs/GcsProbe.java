@@ -1,7 +1,5 @@
 package dev.rekindle.objectstore.gcs;
 
-import dev.rekindle.objectstore.ProbeRun;
-
 import com.google.api.client.http.HttpResponse;
 import dev.rekindle.objectstore.Checksum;
 import dev.rekindle.objectstore.Metadata;
@@ -9,6 +7,7 @@ import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectVersion;
+import dev.rekindle.objectstore.ProbeRun;
 import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoreProbe.Check;
 import dev.rekindle.objectstore.StoreProbe.Finding;
@@ -27,7 +26,7 @@ import java.util.UUID;
 
 /** Probes a bucket with temporary objects and checks its settings. */
 final class GcsProbe {
-    
+
     private static final Duration TOLERATED_SKEW = Duration.ofMinutes(5);
 
     private final GcsStore store;
@@ -37,7 +36,8 @@ final class GcsProbe {
     private final ProbeRun probe;
 
     GcsProbe(GcsStore store, GcsClient client, ObjectPrefix prefix, InstantSource clock) {
-        this.store = store; this.probe = new ProbeRun(store);
+        this.store = store;
+        this.probe = new ProbeRun(store);
         this.client = client;
         this.prefix = prefix;
         this.clock = clock;
@@ -52,20 +52,28 @@ final class GcsProbe {
         checkWrongChecksum(StoreProbe.key(prefix));
         Optional<Duration> skew = skew(key);
         probe.add(clockFinding(skew));
-        new BucketFindings(client).all().forEach(probe::add); return probe.result(skew); }
+        new BucketFindings(client).all().forEach(probe::add);
+        return probe.result(skew);
+    }
 
-/** Starts two uploads to the same new key. The store must reject the second completion. */
+    /** Starts two uploads to the same new key. The store must reject the second completion. */
     private Optional<StoredObject> put(ObjectKey key) {
         return probe.attempt(Check.PUT, "an object was written", () -> {
-try (Upload first = store.create(key, Metadata.NONE, ProbeRun.CANARY_BYTES); Upload second = store.create(key, Metadata.NONE, ProbeRun.CANARY_BYTES)) {
-first.write(ProbeRun.canary()); second.write(ProbeRun.canary());
-StoredObject stored = first.complete();
-expectRejection(Check.CREATE_ONLY_PARTS, "the second of two concurrent uploads was rejected", second::complete);
-return stored; } }); }
+            try (Upload first = store.create(key, Metadata.NONE, ProbeRun.CANARY_BYTES);
+                    Upload second = store.create(key, Metadata.NONE, ProbeRun.CANARY_BYTES)) {
+                first.write(ProbeRun.canary());
+                second.write(ProbeRun.canary());
+                StoredObject stored = first.complete();
+                expectRejection(
+                        Check.CREATE_ONLY_PARTS, "the second of two concurrent uploads was rejected", second::complete);
+                return stored;
+            }
+        });
+    }
 
-private void checkOperations(StoredObject stored) {
-probe.checkReads(stored, "size, generation and checksum are reported");
-long other = Long.parseLong(stored.version().value()) + 1;
+    private void checkOperations(StoredObject stored) {
+        probe.checkReads(stored, "size, generation and checksum are reported");
+        long other = Long.parseLong(stored.version().value()) + 1;
         expectRejection(
                 Check.PINNED_READ,
                 "a read of another generation is rejected",
@@ -164,11 +172,9 @@ long other = Long.parseLong(stored.version().value()) + 1;
                 case ALREADY_EXISTS, CHANGED, NOT_FOUND -> true;
                 case INVALID_RANGE, DENIED, NO_SPACE, UNAVAILABLE, UNSUPPORTED, INTERRUPTED, OUTCOME_UNKNOWN -> false;
             };
-            probe.add(
-                    check, refused ? Verdict.GOOD : Verdict.UNKNOWN, refused ? good : String.valueOf(e.getMessage()));
+            probe.add(check, refused ? Verdict.GOOD : Verdict.UNKNOWN, refused ? good : String.valueOf(e.getMessage()));
         } catch (IOException e) {
             probe.add(check, Verdict.UNKNOWN, String.valueOf(e.getMessage()));
         }
     }
-
-    }
+}

@@ -1,7 +1,5 @@
 package dev.rekindle.objectstore.gcs;
 
-import dev.rekindle.objectstore.net.ResumingRange;
-
 import com.google.api.client.http.HttpHeaders;
 import com.google.api.client.http.HttpRequest;
 import com.google.api.client.http.HttpResponse;
@@ -11,6 +9,7 @@ import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.gcs.Retries.Attempts;
+import dev.rekindle.objectstore.net.ResumingRange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -20,54 +19,57 @@ import java.util.zip.CRC32C;
 
 /** A range of one generation. Verifies the store's checksum if the whole object is read. */
 final class GcsRange extends ResumingRange {
-private final GcsClient client;
+    private final GcsClient client;
     private final ObjectKey key;
     private final long generation;
     private final Attempts attempts;
-    
+
     private final CRC32C crc = new CRC32C();
     private final long begin;
     private final long end;
     private final Optional<Checksum> expected;
-    
 
     private GcsRange(GcsClient client, ObjectKey key, long generation, Download first, ByteRange range) {
-        super(client.location(key), range.offset()); this.client = client;
+        super(client.location(key), range.offset());
+        this.client = client;
         this.key = key;
         this.generation = generation;
         this.attempts = client.retries().start("read", client.location(key));
         this.begin = range.offset();
-        
+
         this.end = range.offset() + Math.min(range.length(), first.total() - range.offset());
         this.expected = begin == 0 && end == first.total() ? first.checksum() : Optional.empty();
         begin(first);
     }
 
     /** An open response, with the object's size and checksum from its headers. */
-    private record Download(HttpResponse response, InputStream bytes, long total, Optional<Checksum> checksum) implements Body {
-@Override
-public int read(byte[] buffer, int max) throws IOException { return bytes.read(buffer, 0, max); }
+    private record Download(HttpResponse response, InputStream bytes, long total, Optional<Checksum> checksum)
+            implements Body {
+        @Override
+        public int read(byte[] buffer, int max) throws IOException {
+            return bytes.read(buffer, 0, max);
+        }
 
-/** Closing the stream would drain it. */
-@Override
-public void abort() {
-try {
-response.disconnect();
-} catch (IOException _) {
-// The connection is discarded anyway.
-}
-}
+        /** Closing the stream would drain it. */
+        @Override
+        public void abort() {
+            try {
+                response.disconnect();
+            } catch (IOException _) {
+                // The connection is discarded anyway.
+            }
+        }
 
-/** Keeps the connection for the next request. */
-@Override
-public void release() {
-try {
-bytes.close();
-} catch (IOException _) {
-abort();
-}
-}
-}
+        /** Keeps the connection for the next request. */
+        @Override
+        public void release() {
+            try {
+                bytes.close();
+            } catch (IOException _) {
+                abort();
+            }
+        }
+    }
 
     /** Opens a range of at least one byte. */
     static GcsRange open(GcsClient client, ObjectKey key, long generation, ByteRange range)
@@ -79,20 +81,29 @@ abort();
     }
 
     @Override
-protected long end() { return end; }
+    protected long end() {
+        return end;
+    }
 
-@Override
-protected Body request() throws IOException { return download(client, key, generation, position(), end - position()); }
+    @Override
+    protected Body request() throws IOException {
+        return download(client, key, generation, position(), end - position());
+    }
 
-@Override
-protected void failed(IOException cause) throws ObjectStoreException { attempts.failed(GcsFailure.of(cause)); }
+    @Override
+    protected void failed(IOException cause) throws ObjectStoreException {
+        attempts.failed(GcsFailure.of(cause));
+    }
 
-@Override
-protected void received(byte[] bytes, int count) { crc.update(bytes, 0, count); attempts.progressed(); }
+    @Override
+    protected void received(byte[] bytes, int count) {
+        crc.update(bytes, 0, count);
+        attempts.progressed();
+    }
 
-@Override
-protected void verify() throws ObjectStoreException {
-Checksum found = Checksum.crc32c(crc.getValue());
+    @Override
+    protected void verify() throws ObjectStoreException {
+        Checksum found = Checksum.crc32c(crc.getValue());
         if (expected.isPresent() && !expected.get().equals(found)) {
             throw new ObjectStoreException(
                     Kind.UNAVAILABLE,

@@ -1,9 +1,9 @@
 package dev.rekindle.objectstore.gcs;
 
 import com.google.api.client.http.HttpTransport;
+import dev.rekindle.common.net.ProxyUrl;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
-import dev.rekindle.common.net.ProxyUrl;
 import dev.rekindle.objectstore.net.GuardedDnsResolver;
 import dev.rekindle.objectstore.net.NameResolution;
 import dev.rekindle.objectstore.net.ProxyFailure;

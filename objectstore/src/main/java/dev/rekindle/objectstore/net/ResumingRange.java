@@ -1,11 +1,11 @@
 package dev.rekindle.objectstore.net;
 
+import dev.rekindle.objectstore.ObjectStoreException;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
-import dev.rekindle.objectstore.ObjectStoreException;
 import java.nio.channels.ReadableByteChannel;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a range of one version of an object. After a lost connection it resumes at the same byte, so it never ends
@@ -77,7 +77,8 @@ public abstract class ResumingRange implements ReadableByteChannel {
         }
         while (true) {
             if (Thread.currentThread().isInterrupted()) {
-                throw new ObjectStoreException(ObjectStoreException.Kind.INTERRUPTED, "interrupted while reading " + location);
+                throw new ObjectStoreException(
+                        ObjectStoreException.Kind.INTERRUPTED, "interrupted while reading " + location);
             }
             try {
                 return readOnce(target);

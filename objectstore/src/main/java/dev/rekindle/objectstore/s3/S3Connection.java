@@ -1,7 +1,7 @@
 package dev.rekindle.objectstore.s3;
 
-import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.common.net.ProxyUrl;
+import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ReadTicket.PublicCas;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.objectstore.net.EndpointUrl;

@@ -1,19 +1,18 @@
 package dev.rekindle.objectstore.s3;
 
-import dev.rekindle.objectstore.ProbeRun;
-import dev.rekindle.objectstore.Upload;
-
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
+import dev.rekindle.objectstore.ProbeRun;
 import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoreProbe.Check;
 import dev.rekindle.objectstore.StoreProbe.Finding;
 import dev.rekindle.objectstore.StoreProbe.Verdict;
 import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.objectstore.Upload;
 import java.io.IOException;
 import java.nio.channels.ReadableByteChannel;
 import java.time.Clock;
@@ -25,7 +24,7 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 
 /** Probes a bucket with temporary objects and checks its settings. */
 final class S3Probe {
-    
+
     private static final Duration NOTABLE_SKEW = Duration.ofMinutes(1);
 
     private final S3Store store;
@@ -37,7 +36,8 @@ final class S3Probe {
     private boolean isMinio;
 
     S3Probe(S3Store store, S3Calls calls, S3Requests requests, HeadRequests heads, Clock clock) {
-        this.store = store; this.probe = new ProbeRun(store);
+        this.store = store;
+        this.probe = new ProbeRun(store);
         this.calls = calls;
         this.requests = requests;
         this.heads = heads;
@@ -47,13 +47,18 @@ final class S3Probe {
     StoreProbe run(ObjectPrefix prefix) throws ObjectStoreException {
         Optional<Duration> skew = checkList(prefix);
         ObjectKey key = StoreProbe.key(prefix);
-        Optional<StoredObject> stored = probe.put("an object was written and checked", () -> unlockedUpload(key));if (stored.isPresent()) {
+        Optional<StoredObject> stored = probe.put("an object was written and checked", () -> unlockedUpload(key));
+        if (stored.isPresent()) {
             checkOperations(stored.get(), prefix);
         }
         skew.ifPresent(this::clock);
-        new BucketSettings(calls, requests.options(), prefix, isMinio).findings().forEach(probe::add); return probe.result(skew); }
+        new BucketSettings(calls, requests.options(), prefix, isMinio)
+                .findings()
+                .forEach(probe::add);
+        return probe.result(skew);
+    }
 
-/** Lists the prefix. AccessDenied becomes a finding; an unreachable store or invalid credentials end the probe. */
+    /** Lists the prefix. AccessDenied becomes a finding; an unreachable store or invalid credentials end the probe. */
     private Optional<Duration> checkList(ObjectPrefix prefix) throws ObjectStoreException {
         try {
             ListObjectsV2Response page = calls.send(client -> client.listObjectsV2(
@@ -81,12 +86,15 @@ final class S3Probe {
         S3Requests unlocked = new S3Requests(
                 requests.options().withWriting(requests.options().writing().withoutRetention()));
         var attempt = UploadAttempt.at(key, Metadata.NONE, clock.instant());
-        return new S3Upload(calls, unlocked, heads, attempt, PartSize.of(ProbeRun.CANARY_BYTES)); }
+        return new S3Upload(calls, unlocked, heads, attempt, PartSize.of(ProbeRun.CANARY_BYTES));
+    }
 
-private void checkOperations(StoredObject stored, ObjectPrefix prefix) throws ObjectStoreException {
-        var trials = new ConditionalWriteProbe(calls, requests, heads, clock, ProbeRun.canary().array());
+    private void checkOperations(StoredObject stored, ObjectPrefix prefix) throws ObjectStoreException {
+        var trials = new ConditionalWriteProbe(
+                calls, requests, heads, clock, ProbeRun.canary().array());
         try {
-            probe.checkReads(stored, "size, version and metadata are reported");probe.add(pinned(stored));
+            probe.checkReads(stored, "size, version and metadata are reported");
+            probe.add(pinned(stored));
             trials.createOnly(stored).forEach(probe::add);
             probe.add(trials.checksums(StoreProbe.key(prefix)));
         } finally {
@@ -150,5 +158,4 @@ private void checkOperations(StoredObject stored, ObjectPrefix prefix) throws Ob
                                 + " the local clock; synchronize them (NTP)"
                         : "the store's clock matches the local clock");
     }
-
-    }
+}

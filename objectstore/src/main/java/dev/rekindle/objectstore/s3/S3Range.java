@@ -1,11 +1,10 @@
 package dev.rekindle.objectstore.s3;
 
-import dev.rekindle.objectstore.net.ResumingRange;
-
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
+import dev.rekindle.objectstore.net.ResumingRange;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,7 +18,7 @@ import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 
 /** A range of one version in S3. Every response must have that version's ETag and size, so two objects never mix. */
 final class S3Range extends ResumingRange {
-/** The number of mismatching responses after which the read fails. */
+    /** The number of mismatching responses after which the read fails. */
     private static final int MAX_MISMATCHES = 3;
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -28,18 +27,18 @@ final class S3Range extends ResumingRange {
     private final S3Requests requests;
     private final ObjectKey key;
     private final S3Version version;
-    
+
     private long end;
     private long total = -1;
     private int breaks;
-    
 
     private S3Range(S3Calls calls, S3Requests requests, ObjectKey key, S3Version version, ByteRange range) {
-        super(calls.locationOf(key), range.offset()); this.calls = calls;
+        super(calls.locationOf(key), range.offset());
+        this.calls = calls;
         this.requests = requests;
         this.key = key;
         this.version = version;
-        
+
         this.end = range.length() > Long.MAX_VALUE - range.offset() ? Long.MAX_VALUE : range.offset() + range.length();
     }
 
@@ -59,37 +58,45 @@ final class S3Range extends ResumingRange {
     }
 
     @Override
-protected long end() { return end; }
+    protected long end() {
+        return end;
+    }
 
-@Override
-protected void received(byte[] bytes, int count) { breaks = 0; }
+    @Override
+    protected void received(byte[] bytes, int count) {
+        breaks = 0;
+    }
 
-@Override
-protected void failed(IOException cause) throws ObjectStoreException {
-breaks++;
-if (breaks > requests.options().deadlines().attempts()) {
-throw new ObjectStoreException(Kind.UNAVAILABLE, "cannot read " + calls.locationOf(key) + ": the connection was lost " + breaks + " times at byte " + position() + " of " + total + "; check the network and try again", cause);
-}
-try {
-Thread.sleep(PAUSE.multipliedBy(breaks - 1L));
-} catch (InterruptedException e) {
-Thread.currentThread().interrupt();
-throw new ObjectStoreException(Kind.INTERRUPTED, "interrupted while reading " + calls.locationOf(key), e);
-}
-}
+    @Override
+    protected void failed(IOException cause) throws ObjectStoreException {
+        breaks++;
+        if (breaks > requests.options().deadlines().attempts()) {
+            throw new ObjectStoreException(
+                    Kind.UNAVAILABLE,
+                    "cannot read " + calls.locationOf(key) + ": the connection was lost " + breaks + " times at byte "
+                            + position() + " of " + total + "; check the network and try again",
+                    cause);
+        }
+        try {
+            Thread.sleep(PAUSE.multipliedBy(breaks - 1L));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ObjectStoreException(Kind.INTERRUPTED, "interrupted while reading " + calls.locationOf(key), e);
+        }
+    }
 
-@Override
-protected Body request() throws ObjectStoreException {
-try {
-return connect();
-} catch (AwsServiceException e) {
-throw refused(e);
-} catch (SdkException e) {
-throw calls.errors().explain("read", calls.locationOf(key), e);
-}
-}
+    @Override
+    protected Body request() throws ObjectStoreException {
+        try {
+            return connect();
+        } catch (AwsServiceException e) {
+            throw refused(e);
+        } catch (SdkException e) {
+            throw calls.errors().explain("read", calls.locationOf(key), e);
+        }
+    }
 
-/**
+    /**
      * Requests the remaining bytes. Retries on a mismatch, because truncated headers heads like a different, complete
      * response.
      */
@@ -117,15 +124,15 @@ throw calls.errors().explain("read", calls.locationOf(key), e);
         }
         ResponseInputStream<GetObjectResponse> response = calls.send(client -> client.getObject(request.build()));
         try {
-check(response.response());
-} catch (ObjectStoreException | SdkException e) {
-response.abort();
-throw e;
-}
-return new Download(response);
-}
+            check(response.response());
+        } catch (ObjectStoreException | SdkException e) {
+            response.abort();
+            throw e;
+        }
+        return new Download(response);
+    }
 
-private void check(GetObjectResponse response) throws ObjectStoreException {
+    private void check(GetObjectResponse response) throws ObjectStoreException {
         S3Version found = S3Version.of(response.versionId(), response.eTag());
         if (!found.etag().equals(version.etag())) {
             throw changed("found " + found.toVersion());
@@ -186,20 +193,23 @@ private void check(GetObjectResponse response) throws ObjectStoreException {
     }
 
     private record Download(ResponseInputStream<GetObjectResponse> bytes) implements Body {
-@Override
-public int read(byte[] buffer, int max) throws IOException {
-try {
-return bytes.read(buffer, 0, max);
-} catch (SdkException e) {
-throw new IOException("the SDK aborted the stream (" + e.getClass().getSimpleName() + ")");
-}
-}
+        @Override
+        public int read(byte[] buffer, int max) throws IOException {
+            try {
+                return bytes.read(buffer, 0, max);
+            } catch (SdkException e) {
+                throw new IOException(
+                        "the SDK aborted the stream (" + e.getClass().getSimpleName() + ")");
+            }
+        }
 
-@Override
-public void abort() { bytes.abort(); }
-}
+        @Override
+        public void abort() {
+            bytes.abort();
+        }
+    }
 
-/**
+    /**
      * A Content-Range header: {@code bytes 0-99/1234} (RFC 9110 §14.4).
      *
      * @param first the start offset, inclusive

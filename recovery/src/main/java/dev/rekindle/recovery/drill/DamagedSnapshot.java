@@ -1,9 +1,9 @@
 package dev.rekindle.recovery.drill;
 
-import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.request.Expectations;
+import dev.rekindle.recovery.failure.ErrorReport;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,8 +1,8 @@
 package dev.rekindle.recovery.drill;
 
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.recovery.failure.ErrorReports;
-import dev.rekindle.common.process.ExitCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,13 +1,6 @@
 package dev.rekindle.recovery.drill;
 
-import dev.rekindle.recovery.lookup.Caller;
-import dev.rekindle.recovery.lookup.Stores;
-
 import dev.rekindle.backup.BackupKeys;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.lookup.BackupFinder;
-import dev.rekindle.recovery.lookup.TicketSource;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
@@ -17,6 +10,12 @@ import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.lookup.BackupFinder;
+import dev.rekindle.recovery.lookup.Caller;
+import dev.rekindle.recovery.lookup.Stores;
+import dev.rekindle.recovery.lookup.TicketSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -114,8 +113,7 @@ final class DrillDirectory implements AutoCloseable {
     RestoreInput restoreInput(BackupFinder.OpenBackup found) throws CommandFailedException, IOException {
         try (found) {
             return new RestoreInput(
-                    TicketSource.of(found, url, Optional.empty(), caller),
-                    TicketSource.expectations(found.manifest()));
+                    TicketSource.of(found, url, Optional.empty(), caller), TicketSource.expectations(found.manifest()));
         }
     }
 

@@ -1,10 +1,9 @@
 package dev.rekindle.recovery.drill;
 
-import dev.rekindle.recovery.lookup.TicketSource;
-
 import dev.rekindle.backup.BackupResult;
-import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.localize.request.Expectations;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.lookup.TicketSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +31,8 @@ public final class LocalScenario implements DrillScenario {
      * @param dir the working directory; deleted on close
      * @param toolVersion recorded in manifests
      */
-    public LocalScenario(Path binary, Path dir, DrillCluster.WorkloadSpec workload, String toolVersion) throws IOException {
+    public LocalScenario(Path binary, Path dir, DrillCluster.WorkloadSpec workload, String toolVersion)
+            throws IOException {
         this.dir = dir;
         this.workload = workload;
         this.runner = new RestoreRunner(binary, dir, TemporaryEtcd.LONG_TIMEOUTS);

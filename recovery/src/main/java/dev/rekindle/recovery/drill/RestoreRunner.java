@@ -2,8 +2,6 @@ package dev.rekindle.recovery.drill;
 
 import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.bbolt.SnapshotCorruptException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.RestoreException;
@@ -17,6 +15,8 @@ import dev.rekindle.localize.request.RestoreRequest;
 import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.restore.Restore;
 import dev.rekindle.localize.restore.RestoreResult;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.snapshot.TrailerPolicy;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,5 @@
 package dev.rekindle.recovery.drill;
 
-import dev.rekindle.recovery.lookup.Caller;
-
 import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.BackupListener;
 import dev.rekindle.backup.BackupOptions;
@@ -10,10 +8,11 @@ import dev.rekindle.backup.BackupRequest;
 import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.manifest.Manifest;
-import dev.rekindle.recovery.lookup.BackupFinder;
 import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.lookup.BackupFinder;
+import dev.rekindle.recovery.lookup.Caller;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -47,12 +46,7 @@ public final class StoreScenario implements DrillScenario {
      * @param toolVersion recorded in manifests
      */
     public StoreScenario(
-            StoreUrl url,
-            Path binary,
-            Path dir,
-            DrillCluster.WorkloadSpec workload,
-            String toolVersion,
-            Caller caller)
+            StoreUrl url, Path binary, Path dir, DrillCluster.WorkloadSpec workload, String toolVersion, Caller caller)
             throws IOException {
         this.url = url;
         this.dir = dir;

@@ -1,13 +1,12 @@
 package dev.rekindle.recovery.drill;
 
-import dev.rekindle.recovery.lookup.Caller;
-import dev.rekindle.recovery.lookup.KeyFiles;
-
 import dev.rekindle.backup.encoding.DataKey;
-import dev.rekindle.recovery.lookup.BackupFinder;
-import dev.rekindle.recovery.lookup.TicketSource;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.lookup.BackupFinder;
+import dev.rekindle.recovery.lookup.Caller;
+import dev.rekindle.recovery.lookup.KeyFiles;
+import dev.rekindle.recovery.lookup.TicketSource;
 import dev.rekindle.snapshot.SnapshotReport;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,8 +21,6 @@ public final class UserBackup implements UserSnapshot {
 
     private Optional<BackupFinder.OpenBackup> found = Optional.empty();
     private Optional<DataKey> key = Optional.empty();
-
-    
 
     /**
      * @param url a backup, or a directory whose newest backup is used

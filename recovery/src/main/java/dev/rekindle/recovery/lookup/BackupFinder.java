@@ -10,13 +10,13 @@ import dev.rekindle.backup.lineage.RevisionRegression;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.ManifestVerifier;
 import dev.rekindle.backup.manifest.SignatureCheck;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -59,8 +59,8 @@ public final class BackupFinder {
             var catalogue = new CatalogueReader(store, verifier).read(ObjectPrefix.ROOT);
             catalogue.links().stream()
                     .filter(link -> link.endsWith("/"))
-                    .forEach(link ->
-                            caller.note("note: skipped " + link + ", which is a symbolic link to a directory"));
+                    .forEach(
+                            link -> caller.note("note: skipped " + link + ", which is a symbolic link to a directory"));
             catalogue.requireNewerChecked(catalogue.newestVerified(), Instant.MAX);
             CatalogueEntry entry = catalogue
                     .newestVerified()

@@ -1,16 +1,16 @@
 package dev.rekindle.recovery.lookup;
 
-import java.util.ArrayList;
 import dev.rekindle.backup.encoding.DataKey;
-import dev.rekindle.backup.manifest.ManifestVerifier.Demand;
-import java.io.IOException;
 import dev.rekindle.backup.encoding.KeyCheck;
-import java.util.List;
+import dev.rekindle.backup.encoding.PrivateKeys;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.ManifestVerifier;
-import java.util.Optional;
+import dev.rekindle.backup.manifest.ManifestVerifier.Demand;
+import java.io.IOException;
 import java.nio.file.Path;
-import dev.rekindle.backup.encoding.PrivateKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The files of the keys with which a backup is read.

@@ -1,16 +1,16 @@
 package dev.rekindle.recovery.lookup;
 
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.recovery.failure.ErrorReport;
 import java.io.IOException;
-import dev.rekindle.objectstore.ObjectStore;
-import dev.rekindle.objectstore.url.StoreUrl;
 
 /** Opens the stores that users name. An invalid parameter is a usage error. */
 public final class Stores {
-private Stores() {}
+    private Stores() {}
 
-/** Opens the URL as a directory. The caller closes the store. */
+    /** Opens the URL as a directory. The caller closes the store. */
     public static ObjectStore openDirectory(StoreUrl url, Caller caller) throws CommandFailedException, IOException {
         try {
             return url.openDirectory(caller.environment());

@@ -1,15 +1,12 @@
 package dev.rekindle.recovery.lookup;
 
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.common.process.ExitCode;
-import dev.rekindle.localize.request.Expectations;
-import dev.rekindle.backup.manifest.Manifest;
-
 import dev.rekindle.backup.encoding.DataKey;
 import dev.rekindle.backup.encoding.TicketValues;
+import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.common.ticket.TicketContent;
 import dev.rekindle.localize.Ticket;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.TicketRenewalSource;
@@ -19,6 +16,8 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ReadTicket;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -74,7 +73,7 @@ public final class TicketSource {
         }
     }
 
-/**
+    /**
      * Extracts the values that a restore checks from a manifest.
      *
      * @throws CommandFailedException if the manifest's HashKV revision differs from its snapshot revision
@@ -94,5 +93,4 @@ public final class TicketSource {
         }
         return Ticket.expectationsOf(TicketValues.expectations(manifest));
     }
-
 }

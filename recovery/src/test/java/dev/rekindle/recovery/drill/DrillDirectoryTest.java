@@ -1,17 +1,16 @@
 package dev.rekindle.recovery.drill;
 
-import dev.rekindle.recovery.lookup.Caller;
-import java.util.Map;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.lookup.Caller;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,8 +46,7 @@ class DrillDirectoryTest {
 
         assertThat(Thread.interrupted()).isTrue();
         assertThat(directory).isEmptyDirectory();
-        assertThat(notes.toString())
-                .startsWith("removed 1 objects that the drill had written to file:");
+        assertThat(notes.toString()).startsWith("removed 1 objects that the drill had written to file:");
     }
 
     @Test
@@ -92,13 +90,17 @@ class DrillDirectoryTest {
 
     private DrillDirectory open() throws Exception {
         var caller = new Caller() {
-@Override public Map<String, String> environment() { return Map.of(); }
+            @Override
+            public Map<String, String> environment() {
+                return Map.of();
+            }
 
-@Override public void note(String text) { notes.append(text); }
-};
-return DrillDirectory.open(
-                StoreUrl.parse(directory.toUri().toString()),
-                Instant.parse("2026-11-26T02:00:00Z"),
-                caller);
+            @Override
+            public void note(String text) {
+                notes.append(text);
+            }
+        };
+        return DrillDirectory.open(
+                StoreUrl.parse(directory.toUri().toString()), Instant.parse("2026-11-26T02:00:00Z"), caller);
     }
 }

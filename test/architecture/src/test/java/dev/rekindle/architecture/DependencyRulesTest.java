@@ -77,7 +77,12 @@ class DependencyRulesTest {
 
     /** Any program can run a drill or look up a backup. */
     @ArchTest
-    static final ArchRule RECOVERY_DOES_NOT_USE_THE_COMMAND_LINE = noClasses().that().resideInAPackage(RECOVERY).should().dependOnClassesThat().resideInAnyPackage("dev.rekindle.cli..", "picocli..");
+    static final ArchRule RECOVERY_DOES_NOT_USE_THE_COMMAND_LINE = noClasses()
+            .that()
+            .resideInAPackage(RECOVERY)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("dev.rekindle.cli..", "picocli..");
 
     @ArchTest
     static final ArchRule API_USES_ONLY_FABRIC8_AND_JACKSON = classes()

@@ -49,7 +49,7 @@ class ScriptRulesIT {
             Set.of(".ci/run", "packaging/launcher.sh", "packaging/scripts/postinstall", "packaging/scripts/preremove");
     /** Files that a script runs as a part of itself, without a directive for ShellCheck. */
     private static final Map<String, String> PARTS =
-            Map.of("hack/images", "hack/images.d/", "hack/cluster", "hack/cluster.d/local/node");
+            Map.of("hack/images", "packaging/images/", "hack/cluster", "hack/cluster.d/local/node");
 
     private static final Set<String> CHECKS = Set.of("need", "need_package", "need_tools", "need_script", "use_jdk");
     private static final Set<String> LONG_STEPS = Set.of("begin_work", "tool", "mvn_here");

@@ -28,12 +28,14 @@ class HackImagesIT {
     void aCopyOfTheScriptsAndAProgram() throws IOException {
         repository = directory.resolve("a repository");
         Path hack = Files.createDirectories(repository.resolve("hack"));
-        for (String name :
-                List.of("images", "images.lib.sh", "images.check.sh", "images.sbom.sh", "images.d", "lib.sh")) {
+        for (String name : List.of("images", "images.lib.sh", "images.check.sh", "images.sbom.sh", "lib.sh")) {
             Command.of(Path.of("cp"), "-R", original().resolve(name).toString(), hack.toString())
                     .run()
                     .orFail();
         }
+        Command.of(Path.of("cp"), "-R", original().resolve("../packaging").toString(), repository.toString())
+                .run()
+                .orFail();
         Files.writeString(repository.resolve("pom.xml"), """
                 <revision>1</revision>
                 <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
