@@ -151,6 +151,8 @@ public final class Compare implements Callable<Integer> {
                 limits.littleMemory(snapshot);
             }
             case COLD -> limits.cold(snapshot);
+            case REAL_SMALL -> new RealDataBenchmark(runner, programs, workspace).run(rounds, 2_000);
+            case REAL_LARGE -> new RealDataBenchmark(runner, programs, workspace).run(rounds, 16_000);
             case LARGE_VERIFY -> new VerifyBenchmark(runner, programs, large).run(1);
             case LARGE_RESTORE ->
                 new RestoreBenchmark(runner, programs, workspace, backups, large)

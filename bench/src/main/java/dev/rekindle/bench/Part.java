@@ -13,6 +13,8 @@ enum Part {
     THREADS,
     LIMITS,
     COLD,
+    REAL_SMALL,
+    REAL_LARGE,
     LARGE_VERIFY,
     LARGE_RESTORE,
     LARGE_BACKUP,

@@ -45,7 +45,7 @@ record PerformancePage(Map<Part, Results> results) {
         ## Restore and backup
 
         %s
-        - The JVM's start and the JIT cost about one CPU-second at any size.
+                - The JVM costs about one CPU-second at any size.
         - From S3, TLS and the verification set the pace. They take about twice the CPU time of a download.
         - Rekindle's status computes the file's SHA-256, which uses one core. `etcdutl` does not.
         - `etcdutl` maps the file, so it slows down if the file is not in memory. Rekindle reads in order.
@@ -53,7 +53,7 @@ record PerformancePage(Map<Part, Results> results) {
 
         ## Writes during a backup
 
-        Each of three members gets a put every 20 ms. Rekindle also [reads a second member's snapshot](explanation/verification.md#comparing-members). It flushes its file as it grows. etcdctl flushes at the end, so its longest put depends on the disk.
+        Each of three members gets a put every 20 ms. Rekindle also [reads a second member's snapshot](explanation/verification.md#comparing-members). It flushes as its file grows, and etcdctl at the end.
 
         %s
         ## Start
@@ -62,15 +62,14 @@ record PerformancePage(Map<Part, Results> results) {
         ## Method
 
         - Times are of whole processes: the packaged command line, and the init container in a chroot of its image.
-        - Snapshots are generated, with Kubernetes-like rows. Data that a real etcd wrote can give other ratios.
-        - The input is in the page cache, unless the figure says cold. The first table's backups are of one member.
+        - The input is in the page cache, unless the figure says cold. Backups are of one member, unless stated.
         - MinIO and etcd share the cores and the disk with the measured process. S3 means TLS. For etcd's tools, the time includes a parallel upload, or a parallel download and `sync`.
         - The sides alternate, each on an empty directory after a `sync`. Times and ratios are medians of the rounds. Peak memory is the maximum, and includes mapped file pages.
-        - Cold figures, the backup to S3 and the first table's larger snapshot have only one round.
+        - Cold figures, the backup to S3 and the larger generated snapshot have only one round.
         - A virtual machine's speed can differ twofold between runs. Compare seconds only within a cell.
 
         [bench](../bench/README.md) has the options and all results. The controller's figures are in [its README](../controller/README.md#load).
-        """.formatted(table(MAIN), table(WRITES), start());
+        """.formatted(realData(), table(MAIN), table(WRITES), start());
     }
 
     private static Comparison fromS3(String title, Step restore) {
@@ -84,6 +83,17 @@ record PerformancePage(Map<Part, Results> results) {
         return machines(Stream.concat(small.stream(), large.stream()))
                 + "| figure | %s | %s |\n|---|--:|--:|\n".formatted(sizes(small), sizes(large))
                 + rows.stream().map(this::row).collect(joining());
+    }
+
+    private String realData() {
+        return machines(Stream.of(Part.REAL_SMALL, Part.REAL_LARGE))
+                + "| figure | %s, 2-kB values | %s, 16-kB values |\n|---|--:|--:|\n"
+                        .formatted(sizes(List.of(Part.REAL_SMALL)), sizes(List.of(Part.REAL_LARGE)))
+                + MAIN.stream()
+                        .limit(2)
+                        .map(row -> "| %s | %s | %s |\n"
+                                .formatted(row.title(), cell(row, Part.REAL_SMALL), cell(row, Part.REAL_LARGE)))
+                        .collect(joining());
     }
 
     private String row(Comparison row) {
