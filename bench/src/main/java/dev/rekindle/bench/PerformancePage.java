@@ -42,10 +42,13 @@ record PerformancePage(Map<Part, Results> results) {
 
         `hack/bench` writes this page. A cell shows Rekindle / the tools of etcd 3.6, and their ratio. Smaller is better.
 
-        ## Restore and backup
+        ## Snapshots that etcd wrote
 
         %s
-                - The JVM costs about one CPU-second at any size.
+        ## Generated snapshots
+
+        %s
+        - The JVM costs about one CPU-second at any size.
         - From S3, TLS and the verification set the pace. They take about twice the CPU time of a download.
         - Rekindle's status computes the file's SHA-256, which uses one core. `etcdutl` does not.
         - `etcdutl` maps the file, so it slows down if the file is not in memory. Rekindle reads in order.
