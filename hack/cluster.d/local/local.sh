@@ -12,10 +12,8 @@ local_default_k8s() { tool_version kube-api; }
 
 # Prints the PIDs of the node's first process and of the one that created its namespaces, without zombies.
 node_processes() {
-  local file
-  for file in /proc/[0-9]*/cmdline; do
-    ! tr '\0' '\n' 2>/dev/null <"$file" | grep -qxF -- "$MARK" || basename "${file%/cmdline}"
-  done 2>/dev/null
+  # The pattern comes from a file, so grep does not find itself.
+  grep -lzxFf <(echo "$MARK") /proc/[0-9]*/cmdline 2>/dev/null | cut -d/ -f3 || true
 }
 
 node_pid() { # the host's PID of the node's process 1
@@ -83,19 +81,24 @@ endpoints_are_listed() { # ADDRESS...: whether default/kubernetes names every AP
 }
 
 write_configuration() { # API_SERVER_ADDRESS...
-  local user file
+  local user
   mkdir -p "$DIR"/{log,cni,images}
   (make_pki "$DIR/pki" "$@")
   for user in admin controller-manager scheduler proxy kubelet; do make_kubeconfig "$DIR/pki" "$user" "$@" >"$DIR/$user.conf"; done
   : >"$DIR/resolv.conf"
-  for file in containerd.toml kubelet.yaml kube-proxy.yaml cluster.yaml 10-ptp.conflist; do
+  render containerd.toml kubelet.yaml kube-proxy.yaml cluster.yaml 10-ptp.conflist
+  mkdir -p "$DIR/registries/$REGISTRY"
+  printf 'server = "http://%s"\n' "$REGISTRY" >"$DIR/registries/$REGISTRY/hosts.toml"
+}
+
+render() { # FILE...
+  local file
+  for file; do
     sed -e "s|@DIR@|$DIR|g; s|@NODE@|$NODE|g; s|@PODS@|$PODS|g; s|@DNS@|$DNS|g; s|@CGROUP@|$CGROUP|g" \
-      -e "s|@CNI@|$(tool cni)|g; s|@PAUSE@|$(pause_image)|g; s|@COREDNS@|$(coredns_image)|g" \
+      -e "s|@CNI@|$(tool cni)|g; s|@PAUSE@|${PAUSE_IMAGE:-$(pause_image)}|g; s|@COREDNS@|$(coredns_image)|g" \
       "$REKINDLE_ROOT/hack/cluster.d/local/$file" >"$DIR/$file"
   done
   mv "$DIR/10-ptp.conflist" "$DIR/cni/"
-  mkdir -p "$DIR/registries/$REGISTRY"
-  printf 'server = "http://%s"\n' "$REGISTRY" >"$DIR/registries/$REGISTRY/hosts.toml"
 }
 
 pause_image() { echo "registry.k8s.io/pause:$(tool_version pause)"; }
@@ -133,10 +136,10 @@ make_cgroups() {
   fi
 }
 
-start_node() { # API_SERVERS
+start_node() { # API_SERVERS|MACHINE
   local name path=''
   for name in etcd-3.6 kube-api kube-node containerd coredns provisioner; do path=$path$(tool "$name"):; done
-  PATH=$path$PATH setsid unshare --fork --kill-child --pid --mount-proc --mount --net \
+  PATH=$path$PATH setsid unshare --fork --kill-child --pid --mount-proc --mount --net --uts \
     bash "$REKINDLE_ROOT/hack/cluster.d/local/node" "$MARK" "$1" >"$DIR/log/node.log" 2>&1 </dev/null 9>&- &
   disown
 }
@@ -185,16 +188,21 @@ local_is_up() {
 
 # Uses both the record and what it finds, so that it works after a killed `up`.
 local_down() {
-  local pid path
+  local path
+  kill_node
+  ip link delete "$LINK" 2>/dev/null || true # usually deleted with the node's network
+  if [ -f "$DIR/made" ]; then
+    tac "$DIR/made" | while read -r path; do rmdir "$path" 2>/dev/null || true; done
+  fi
+}
+
+kill_node() {
+  local pid
   for pid in $(node_processes); do
     kill -KILL "$pid" 2>/dev/null || true
     wait_until_ended "$pid"
   done
-  ip link delete "$LINK" 2>/dev/null || true # usually deleted with the node's network
   remove_cgroups
-  if [ -f "$DIR/made" ]; then
-    tac "$DIR/made" | while read -r path; do rmdir "$path" 2>/dev/null || true; done
-  fi
 }
 
 # The process becomes a zombie only after all others in its namespace have exited. It may never be reaped here.

@@ -24,3 +24,11 @@ CGROUP=rekindle-cluster
 PRIVATE_DIRECTORIES='/run/containerd /var/lib/cni /var/lib/kubelet /var/log/containers /var/log/pods /etc/cni /etc/kubernetes /var/lib/rekindle'
 
 api_server() { echo "$NETWORK.$(($1 + 1))"; } # NUMBER, from 1 -> its address
+
+# The kubeadm driver has its own network, so it can run beside a local cluster. A bridge joins this machine (.1) and m1 to m4 (.11 to .14).
+BRIDGE=rekindle1
+BRIDGED=198.18.37
+MACHINES='m1 m2 m3 m4'
+API_NAME=api.rekindle.test
+
+address_of() { echo "$BRIDGED.1${1#m}"; } # MACHINE
