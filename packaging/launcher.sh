@@ -68,7 +68,7 @@ fi
 tune_for_command() { # ARGUMENT...
   while [ $# -gt 0 ]; do
     case "$1 ${2:-} ${3:-}" in
-      'backup '* | 'keep '* | 'drill '* | 'snapshot save '*) rekindle_cache=rekindle-backup ;;
+      'backup '* | 'keep '* | 'node '* | 'drill '* | 'snapshot save '*) rekindle_cache=rekindle-backup ;;
       'restore '* | 'verify '* | 'list '* | 'prune '* | 'copy '* | 'probe '* | 'snapshot '*://*) rekindle_cache=rekindle-store ;;
       'snapshot '* | 'archive '*) ;;
       *) shift && continue ;;

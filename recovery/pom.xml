@@ -12,7 +12,7 @@
 
   <artifactId>rekindle-recovery</artifactId>
   <name>Rekindle: recovery</name>
-  <description>Finds a backup, prepares its restore and drills it, without a terminal.</description>
+  <description>Drills, and the backup and restore of a control plane's node, without a terminal.</description>
 
   <dependencies>
     <dependency>
@@ -38,6 +38,14 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-yaml</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.rekindle</groupId>

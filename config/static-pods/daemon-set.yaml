@@ -53,6 +53,7 @@ spec:
         - --keep-daily=7
         - --min-free=2GiB
         - --metrics-file=/var/lib/rekindle/.rekindle-keep.prom
+        - --leave-program=/var/lib/rekindle/.rekindle-bin
         - --output=json
         # With a database of 776 MB it took 212 MB; each further GB takes some 8 MB (docs/decisions/0009).
         resources:

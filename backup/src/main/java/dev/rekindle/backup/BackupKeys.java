@@ -1,6 +1,7 @@
 package dev.rekindle.backup;
 
 import dev.rekindle.backup.encoding.ObjectEncoding;
+import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
 import java.time.DateTimeException;
@@ -23,6 +24,7 @@ public record BackupKeys(ObjectKey object, ObjectKey manifest) {
     private static final List<String> ENCODINGS = List.of(".gz.enc", ".enc", ".gz", "");
 
     private static final String MANIFEST = ".manifest.json";
+    private static final String FILES = ".files.tar.gz";
     private static final String SIGNATURE = MANIFEST + ".sig";
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
@@ -104,6 +106,18 @@ public record BackupKeys(ObjectKey object, ObjectKey manifest) {
     /** Returns the key of the optional signature. */
     public ObjectKey signature() {
         return signatureOf(manifest);
+    }
+
+    /** Returns the key of a control plane's files. Older releases take it for a foreign object, and leave it alone. */
+    public static ObjectKey filesOf(ObjectKey manifest, boolean encrypted) {
+        String value = manifest.value();
+        return new ObjectKey(
+                value.substring(0, value.length() - MANIFEST.length()) + FILES + (encrypted ? ".enc" : ""));
+    }
+
+    /** Returns the key of the files that a manifest names, if any. */
+    public static Optional<ObjectKey> filesOf(ObjectKey key, Manifest manifest) {
+        return manifest.ofFiles().map(files -> filesOf(key, files.encoding().isPresent()));
     }
 
     /** Returns the signature key for a manifest key. */

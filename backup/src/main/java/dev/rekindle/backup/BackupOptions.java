@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param rowBudgetBytes memory for the rows that HashKV needs. If exceeded, a plain local file is read again; for a
  *     network store or an encoded object, the hash is skipped.
  * @param spool a disk buffer for a slow store; without it, etcd waits
+ * @param controlPlane the node whose files belong to the backup
  */
 @RecordBuilder
 public record BackupOptions(
@@ -30,7 +31,8 @@ public record BackupOptions(
         long rowBudgetBytes,
         ObjectEncoding encoding,
         Quorum quorum,
-        Optional<Spool> spool)
+        Optional<Spool> spool,
+        Optional<ControlPlaneSource> controlPlane)
         implements BackupOptionsBuilder.With {
 
     /** Whether a quorum must confirm that the source has the latest data. */
@@ -61,6 +63,7 @@ public record BackupOptions(
             DeepScan.ROW_BUDGET_BYTES,
             ObjectEncoding.PLAIN,
             Quorum.REQUIRED,
+            Optional.empty(),
             Optional.empty());
 
     public BackupOptions {

@@ -26,6 +26,8 @@ import java.util.Optional;
  * backups in sequence.
  */
 public final class BackupPipeline {
+    private static final int MAX_FILE_CHANGES = 2;
+
     private final ObjectStore store;
     private final Publication publisher;
     private final BackupListener listener;
@@ -53,7 +55,15 @@ public final class BackupPipeline {
         publisher.requireFree(request.keys());
         try (var survey = new ClusterSurvey(
                 request.endpoints(), request.connection(), request.options().discovery())) {
-            return run(request, survey);
+            for (int changes = 0; ; changes++) {
+                try {
+                    return run(request, survey);
+                } catch (ControlPlaneAttempt.FilesChangedException e) {
+                    if (changes == MAX_FILE_CHANGES) {
+                        throw e;
+                    }
+                }
+            }
         }
     }
 

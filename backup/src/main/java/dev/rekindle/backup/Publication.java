@@ -20,6 +20,7 @@ import java.nio.channels.Channels;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Completes a backup after the upload: verifies the stored object, writes the signature, then the manifest. A crash in
@@ -62,13 +63,13 @@ public final class Publication {
     public void write(BackupKeys keys, Manifest manifest) throws IOException {
         byte[] json = ManifestJson.write(manifest);
         if (signer.isEmpty()) {
-            put(keys.manifest(), json);
+            put(keys.manifest(), JSON, json);
             return;
         }
         ManifestSignature signature = signer.get().sign(json);
-        StoredObject stored = put(keys.signature(), signature.write());
+        StoredObject stored = put(keys.signature(), JSON, signature.write());
         try {
-            put(keys.manifest(), json);
+            put(keys.manifest(), JSON, json);
         } catch (IOException | RuntimeException e) {
             uninterrupted(() -> {
                 if (!hasContent(keys.manifest(), json, e)) {
@@ -112,10 +113,11 @@ public final class Publication {
             }
             try (InputStream in = Channels.newInputStream(
                     store.read(manifest, existing.get().version(), new ByteRange(0, MAX_MANIFEST_BYTES)))) {
-                Manifest.StoredBytes named =
-                        ManifestJson.read(in.readAllBytes(), manifest.value()).object();
-                return named.key().equals(stored.key().value())
-                        && stored.version().agreesWith(named.version());
+                Manifest written = ManifestJson.read(in.readAllBytes(), manifest.value());
+                return Stream.concat(Stream.of(written), written.ofFiles().stream())
+                        .map(Manifest::object)
+                        .anyMatch(named -> named.key().equals(stored.key().value())
+                                && stored.version().agreesWith(named.version()));
             }
         } catch (ManifestException e) {
             return false;
@@ -144,8 +146,8 @@ public final class Publication {
     }
 
     /** Writes an object. Accepts an identical existing one, left by a lost response or an interrupted attempt. */
-    private StoredObject put(ObjectKey key, byte[] bytes) throws IOException {
-        try (Upload upload = store.create(key, JSON, bytes.length)) {
+    public StoredObject put(ObjectKey key, Metadata metadata, byte[] bytes) throws IOException {
+        try (Upload upload = store.create(key, metadata, bytes.length)) {
             upload.write(ByteBuffer.wrap(bytes));
             return upload.complete();
         } catch (ObjectStoreException e) {

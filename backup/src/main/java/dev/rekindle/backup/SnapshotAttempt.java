@@ -6,6 +6,7 @@ import dev.rekindle.backup.BackupOptions.Quorum;
 import dev.rekindle.backup.encoding.EncodedUpload;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.SnapshotStream;
+import dev.rekindle.backup.manifest.ControlPlane;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.ManifestContent;
 import dev.rekindle.backup.member.ClusterSurvey;
@@ -79,6 +80,10 @@ final class SnapshotAttempt {
         failOnCorruptAlarm(
                 CorruptAlarm.rejectionReason(origin.cluster(), request.options().comparison() == Comparison.COMPARE));
         Instant started = now();
+        Optional<ControlPlaneSource> node = request.options().controlPlane();
+        Optional<ControlPlaneAttempt> files =
+                node.isPresent() ? Optional.of(new ControlPlaneAttempt(node.get())) : Optional.empty();
+        Optional<ControlPlane> controlPlane = Optional.empty();
         ScanAndComparison proof;
         Stored stored;
         try (Upload upload = spooling(store.create(
@@ -90,6 +95,13 @@ final class SnapshotAttempt {
             Scan scan = transfer(encoded, spooled(upload));
             SnapshotReport report = scan.report();
             requireRecent(report);
+            if (files.isPresent()) {
+                boolean answersReads = request.options().quorum() == Quorum.REQUIRED;
+                controlPlane = Optional.of(files.get()
+                        .describe(
+                                Optional.of(origin.connection().kv()).filter(_ -> answersReads),
+                                report.bootRevision()));
+            }
             proof = compare(scan, encoded);
             EncodedUpload.StoredForm form = encoded.finish(report.size(), report.sha256());
             stored = new Stored(upload.complete(), form);
@@ -98,8 +110,12 @@ final class SnapshotAttempt {
             EncodedUpload.StoredForm form = stored.form();
             publisher.prove(stored.object(), form.size(), form.sha256());
             listener.on(new BackupEvent.Published(stored.object()));
-            Manifest manifest = manifest(proof, stored, started);
-            publisher.write(request.keys(), manifest);
+            Manifest manifest = manifest(proof, stored, started).withControlPlane(controlPlane);
+            if (files.isPresent()) {
+                manifest = files.get().publish(publisher, store, request, manifest);
+            } else {
+                publisher.write(request.keys(), manifest);
+            }
             return new BackupResult(stored.object(), manifest, proof.report(), proof.comparison());
         } catch (IOException | RuntimeException e) {
             publisher.withdraw(request.keys(), stored.object(), e);
@@ -220,12 +236,7 @@ final class SnapshotAttempt {
 
     private Manifest manifest(ScanAndComparison proof, Stored stored, Instant started) {
         Instant finished = now();
-        var object = new Manifest.StoredBytes(
-                stored.object().key().value(),
-                stored.object().version().value(),
-                stored.object().size(),
-                stored.form().sha256(),
-                stored.object().checksum().map(Object::toString));
+        var object = Manifest.StoredBytes.of(stored.object(), stored.form().sha256());
         Candidate member = origin.member();
         var live = new Manifest.Source(
                 origin.cluster().hexId(),

@@ -3,6 +3,7 @@ package dev.rekindle.cli;
 import dev.rekindle.cli.archive.ArchiveCommand;
 import dev.rekindle.cli.drill.DrillCommand;
 import dev.rekindle.cli.keep.KeepCommand;
+import dev.rekindle.cli.node.NodeCommand;
 import dev.rekindle.cli.snapshot.SnapshotCommand;
 import dev.rekindle.cli.store.StoreCommands;
 import dev.rekindle.cli.terminal.CommandGroup;
@@ -49,6 +50,7 @@ final class CommandTree {
         var commands = new ArrayList<>(StoreCommands.all());
         commands.addAll(List.of(
                 new KeepCommand(),
+                new NodeCommand(),
                 new SnapshotCommand(),
                 new ArchiveCommand(),
                 new DrillCommand(ToolVersion.text()),

@@ -40,6 +40,8 @@ class ExamplesIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final List<String> NEW = List.of(
             "new.db",
+            "new.recovery",
+            "restore-input",
             "report",
             "drill.xml",
             "prune.json",
@@ -50,6 +52,7 @@ class ExamplesIT {
             "escrow.pub");
 
     private Path directory;
+    private EtcdHosts.Host node;
     private @Nullable ExampleStores stores;
 
     private final List<AutoCloseable> running = new ArrayList<>();
@@ -90,6 +93,31 @@ class ExamplesIT {
                 "backup.db.manifest.json",
                 directory.resolve("saved.db.manifest.json").toString());
         stores = ExampleStores.create(directory, known.server().clientUrl());
+        prepareNode();
+    }
+
+    /** The node's own directory stands in for the bucket of the recovery file. */
+    private void prepareNode() throws IOException {
+        node = keep(EtcdHosts.start(directory.resolve("nodes"), 1)).host(1);
+        Path key = directory.resolve("recipient.key");
+        Path recovery = directory.resolve("prod.recovery");
+        CommandLineRun.of("key", "generate", "--private", key, "--public", directory.resolve("recipient.pub"))
+                .orFail();
+        node.rekindle("backup", "--control-plane", "--name", "signed", "--sign-key", directory.resolve("backup.key"))
+                .orFail();
+        CommandLineRun.of(
+                        "key",
+                        "recovery",
+                        recovery,
+                        "--location",
+                        node.path("/var/lib/rekindle").toUri(),
+                        "--decrypt-key",
+                        key,
+                        "--verify-key",
+                        directory.resolve("backup.pub"))
+                .orFail();
+        substitutions.put("recipient.key", key.toString());
+        substitutions.put("prod.recovery", recovery.toString());
     }
 
     @AfterAll
@@ -121,6 +149,23 @@ class ExamplesIT {
             String id = command.contains("/archive-") ? command.replaceFirst(".*/archive-", "") : "some";
             Path _ = ArchiveFixture.create(
                     Path.of(substitutions.getOrDefault("backup.db", "")), workplace.resolve("etcd"), id);
+        }
+        if (command.equals("rekindle keep --control-plane")) {
+            // With a backup in its directory, it would wait for its schedule.
+            try (EtcdHosts own = EtcdHosts.start(workplace, 1)) {
+                assertBacksUpAndKeepsRunning(
+                        "keep",
+                        "--control-plane",
+                        "--min-free",
+                        "1MiB",
+                        "--node-root",
+                        own.host(1).path("/"));
+            }
+            return;
+        }
+        if (command.startsWith("rekindle node") || command.contains("--control-plane")) {
+            assertThat(node.rekindle(arguments).orFail().out()).isNotEmpty();
+            return;
         }
         if (command.startsWith("rekindle keep")) {
             assertBacksUpAndKeepsRunning(arguments);

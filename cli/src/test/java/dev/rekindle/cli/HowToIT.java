@@ -7,7 +7,6 @@ import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.RunningCommand;
 import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.TestCertificates;
@@ -81,7 +80,7 @@ class HowToIT {
         assertServes(plan, restored);
     }
 
-    /** Covers the three-node restore. StaticPodIT covers the single node. */
+    /** Covers the three-node restore. KubeadmIT covers the single node. */
     @Test
     void restoresThreeControlPlaneNodesFromOneDisk() throws IOException {
         Path disk = Files.createDirectory(directory.resolve("disk"));
@@ -101,38 +100,14 @@ class HowToIT {
                 String name = "backup-20261126T021700Z" + ending;
                 Files.copy(disk.resolve(name), copies.resolve(name));
             }
-            run(first.replace("--name m1", "--name m" + i)
+            run(first.replace("$(date +%s)", "1800000000")
+                    .replace("--name m1", "--name m" + i)
                     .replace("-peer-urls https://10.0.0.1", "-peer-urls https://10.0.0." + i)
                     .replace("file:///var/lib/rekindle/", copies.toUri().toString())
                     .replace("/var/lib/etcd", restored.resolve("m" + i).toString()));
         }
 
         assertServes(plan, restored);
-    }
-
-    @Test
-    void backsUpNodeEtcdToBucket() throws IOException {
-        TestCertificates certificates = TestCertificates.create(Files.createDirectory(directory.resolve("tls")));
-        try (EtcdProcess etcd =
-                EtcdProcess.of(EtcdVersion.V3_6).tls(certificates).start()) {
-            substitutions.put("https://127\\.0\\.0\\.1:2379", etcd.clientUrl());
-            substitutions.put("/pki/ca\\.crt", certificates.ca().toString());
-            substitutions.put(
-                    "/pki/client\\.crt", certificates.client().certificate().toString());
-            substitutions.put("/pki/client\\.key", certificates.client().key().toString());
-            String keep = commands("static-pods.md").stream()
-                    .filter(command -> command.startsWith("rekindle keep"))
-                    .findFirst()
-                    .orElseThrow();
-
-            try (RunningCommand keeper = RealProcess.command(substituted(keep)).start()) {
-                Await.until(
-                        "a backup in the bucket",
-                        Duration.ofMinutes(2),
-                        () -> keeper.output().contains("backed up: s3://"),
-                        () -> "; it said: " + keeper.output());
-            }
-        }
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * A backup or another object under the prefix. At least one of object, manifest and signature is present.
  *
  * @param time the start time from the manifest, or else the timestamp in the name, or else the modification time
+ * @param files a control plane's files, if the manifest names them and they exist
  */
 public record CatalogueEntry(
         Optional<StoredObject> object,
@@ -25,7 +26,8 @@ public record CatalogueEntry(
         Optional<StoredObject> signature,
         BackupState state,
         SignatureCheck signatureCheck,
-        Instant time) {
+        Instant time,
+        Optional<StoredObject> files) {
 
     /** Newest first, then by descending key. */
     public static final Comparator<CatalogueEntry> NEWEST_FIRST = Comparator.comparing(CatalogueEntry::time)
@@ -41,6 +43,17 @@ public record CatalogueEntry(
         }
     }
 
+    /** Creates an entry without a control plane's files. */
+    public CatalogueEntry(
+            Optional<StoredObject> object,
+            Optional<StoredObject> manifest,
+            Optional<StoredObject> signature,
+            BackupState state,
+            SignatureCheck signatureCheck,
+            Instant time) {
+        this(object, manifest, signature, state, signatureCheck, time, Optional.empty());
+    }
+
     /** Returns the key of the object, or else of the manifest, or else of the signature. */
     public ObjectKey key() {
         return parts().findFirst().orElseThrow().key();
@@ -52,9 +65,9 @@ public record CatalogueEntry(
         return key.substring(0, key.lastIndexOf('/') + 1);
     }
 
-    /** Returns object, manifest and signature, if present. */
+    /** Returns object, manifest, signature and files, if present. */
     public Stream<StoredObject> parts() {
-        return Stream.of(object, manifest, signature).flatMap(Optional::stream);
+        return Stream.of(object, manifest, signature, files).flatMap(Optional::stream);
     }
 
     /** Returns the stored size of the object, or 0 if it is missing. */
@@ -109,7 +122,13 @@ public record CatalogueEntry(
     public CatalogueEntry suspect(String reason) {
         return state instanceof BackupState.Complete(var content)
                 ? new CatalogueEntry(
-                        object, manifest, signature, new BackupState.Suspect(content, reason), signatureCheck, time)
+                        object,
+                        manifest,
+                        signature,
+                        new BackupState.Suspect(content, reason),
+                        signatureCheck,
+                        time,
+                        files)
                 : this;
     }
 
@@ -118,6 +137,25 @@ public record CatalogueEntry(
         return state instanceof BackupState.Complete(var content)
                 && object.isPresent()
                 && !object.get().version().agreesWith(content.object().version());
+    }
+
+    /** Returns what is wrong with the files that the manifest names. The snapshot can be restored regardless. */
+    public Optional<String> filesDefect() {
+        return state.readManifest().flatMap(Manifest::ofFiles).flatMap(named -> {
+            if (files.isEmpty()) {
+                return Optional.of("its control plane's files are missing");
+            }
+            return files.get().size() == named.object().size()
+                    ? Optional.empty()
+                    : Optional.of(
+                            "its control plane's files have " + files.get().size() + " bytes instead of "
+                                    + named.object().size());
+        });
+    }
+
+    /** Returns whether it has a control plane's files of the expected size. */
+    public boolean hasFiles() {
+        return files.isPresent() && filesDefect().isEmpty();
     }
 
     /** Describes the entry for users. */

@@ -74,7 +74,16 @@ public final class CatalogueReader {
             }
         }
         Map<ObjectKey, StoredObject> signatures = signatures(objects);
-        Optional<CatalogueEntry> result = new ManifestMatcher(objects, signatures, readings(objects, signatures))
+        Map<ObjectKey, Reading> readings = readings(objects, signatures);
+        for (var reading : readings.entrySet()) {
+            Optional<ObjectKey> files = reading.getValue() instanceof Reading.Parsed parsed
+                    ? BackupKeys.filesOf(reading.getKey(), parsed.manifest())
+                    : Optional.empty();
+            if (files.isPresent()) {
+                store.head(files.get()).ifPresent(found -> objects.put(found.key(), found));
+            }
+        }
+        Optional<CatalogueEntry> result = new ManifestMatcher(objects, signatures, readings)
                 .entries().stream()
                         .filter(entry -> entry.object().map(StoredObject::key).equals(Optional.of(object)))
                         .findFirst();

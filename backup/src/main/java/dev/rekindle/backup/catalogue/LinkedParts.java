@@ -54,6 +54,7 @@ record LinkedParts(Set<String> links) {
                 entry.signature(),
                 new BackupState.ManifestUnreadable(String.valueOf(failure.getMessage()), Optional.of(failure)),
                 new SignatureCheck.NotChecked(),
-                entry.time());
+                entry.time(),
+                entry.files());
     }
 }

@@ -112,8 +112,11 @@ final class ManifestMatcher {
                 Instant time = state instanceof BackupState.ManifestOfAnother
                         ? nameOrStoreTime(first)
                         : parsed.manifest().time().started();
-                entries.add(
-                        new CatalogueEntry(object, Optional.of(manifest), signature, state, parsed.signature(), time));
+                Optional<StoredObject> files =
+                        BackupKeys.filesOf(key, parsed.manifest()).map(found::get);
+                files.map(StoredObject::key).ifPresent(matched::add);
+                entries.add(new CatalogueEntry(
+                        object, Optional.of(manifest), signature, state, parsed.signature(), time, files));
             }
         }
     }

@@ -9,11 +9,13 @@ import dev.rekindle.backup.catalogue.ManifestReader.Reading;
 import dev.rekindle.backup.copy.CopyException.Reason;
 import dev.rekindle.backup.copy.CopyResult.Proof;
 import dev.rekindle.backup.encoding.Sha256;
+import dev.rekindle.backup.manifest.ControlPlane;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.ManifestContent;
 import dev.rekindle.backup.manifest.SignatureCheck.BadSignature;
 import dev.rekindle.backup.manifest.StoredEncoding;
 import dev.rekindle.backup.verify.DeepScan;
+import dev.rekindle.backup.verify.FilesScan;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.ObjectKey;
@@ -25,6 +27,8 @@ import dev.rekindle.objectstore.Upload;
 import dev.rekindle.snapshot.ScanOptions;
 import dev.rekindle.snapshot.SnapshotScanner;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.ReadableByteChannel;
 import java.util.List;
 import java.util.Map;
@@ -92,8 +96,7 @@ public final class BackupCopy {
         try {
             Manifest.StoredBytes bytes = source.described().object();
             publication.prove(stored, bytes.size(), bytes.sha256());
-            Manifest manifest = ManifestContent.forCopy(source.described(), stored);
-            publication.write(request.destination(), manifest);
+            Manifest manifest = publish(publication, request, source, stored);
             return new CopyResult(stored, manifest, proof, source.manifest().signature());
         } catch (IOException | RuntimeException e) {
             publication.withdraw(request.destination(), stored, e);
@@ -115,9 +118,41 @@ public final class BackupCopy {
                 left.key(), left.version(), left.size(), Optional.empty(), left.metadata(), left.lastModified());
         var publication = new Publication(to, request.signature().signedBy());
         publication.prove(unproved, bytes.size(), bytes.sha256());
-        Manifest manifest = ManifestContent.forCopy(source.described(), left);
-        publication.write(request.destination(), manifest);
+        Manifest manifest = publish(publication, request, source, left);
         return new CopyResult(left, manifest, Proof.BYTES, source.manifest().signature());
+    }
+
+    /** Copies a control plane's files if they are encrypted, since they leave their node in no other form. Then writes the manifest. */
+    private Manifest publish(Publication publication, CopyRequest request, Source source, StoredObject object)
+            throws IOException {
+        Optional<Manifest> encrypted =
+                source.described().ofFiles().filter(files -> files.encoding().isPresent());
+        if (encrypted.isEmpty()) {
+            Manifest manifest = ManifestContent.forCopy(source.described(), object, Optional.empty());
+            publication.write(request.destination(), manifest);
+            return manifest;
+        }
+        Manifest.StoredBytes expected = encrypted.get().object();
+        StoredObject original = head(BackupKeys.filesOf(request.source().manifest(), true));
+        byte[] bytes;
+        try (InputStream in = Channels.newInputStream(from.read(original.key(), original.version(), ByteRange.ALL))) {
+            bytes = in.readNBytes(2 * FilesScan.MAX_BYTES);
+        }
+        requireEqual(source, "controlPlane.files.object.sha256", expected.sha256(), Sha256.hexOf(bytes));
+        StoredObject stored =
+                publication.put(BackupKeys.filesOf(request.destination().manifest(), true), request.metadata(), bytes);
+        try {
+            publication.prove(stored, expected.size(), expected.sha256());
+            var files = new ControlPlane.StoredFiles(
+                    Manifest.StoredBytes.of(stored, expected.sha256()),
+                    encrypted.get().encoding());
+            Manifest manifest = ManifestContent.forCopy(source.described(), object, Optional.of(files));
+            publication.write(request.destination(), manifest);
+            return manifest;
+        } catch (IOException | RuntimeException e) {
+            publication.withdraw(request.destination(), stored, e);
+            throw e;
+        }
     }
 
     /** Runs the checks that do not need the snapshot's content. */

@@ -9,8 +9,11 @@ import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.HashKVResponse;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.Member;
+import io.etcd.jetcd.api.MemberAddRequest;
 import io.etcd.jetcd.api.MemberListRequest;
 import io.etcd.jetcd.api.MemberListResponse;
+import io.etcd.jetcd.api.MemberPromoteRequest;
+import io.etcd.jetcd.api.MemberRemoveRequest;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import java.nio.charset.StandardCharsets;
@@ -40,6 +43,33 @@ public final class EtcdMaintenance {
         List<EtcdMember> members =
                 answer.getMembersList().stream().map(EtcdMaintenance::member).toList();
         return new MemberList(answer.getHeader().getClusterId(), members);
+    }
+
+    /** Adds a member that does not vote yet, and returns all members. */
+    public List<EtcdMember> addLearner(List<String> peerUrls) throws EtcdException {
+        var request = MemberAddRequest.newBuilder()
+                .addAllPeerURLs(peerUrls)
+                .setIsLearner(true)
+                .build();
+        return calls.unary("add a member", ClusterGrpc.getMemberAddMethod(), request).getMembersList().stream()
+                .map(EtcdMaintenance::member)
+                .toList();
+    }
+
+    /** Makes a learner a voter. Fails until it has caught up. */
+    public void promote(long memberId) throws EtcdException {
+        calls.unary(
+                "promote a member",
+                ClusterGrpc.getMemberPromoteMethod(),
+                MemberPromoteRequest.newBuilder().setID(memberId).build());
+    }
+
+    /** Removes a member. etcd refuses if that would cost its quorum. */
+    public void remove(long memberId) throws EtcdException {
+        calls.unary(
+                "remove a member",
+                ClusterGrpc.getMemberRemoveMethod(),
+                MemberRemoveRequest.newBuilder().setID(memberId).build());
     }
 
     /** Returns the status of this endpoint's member. */

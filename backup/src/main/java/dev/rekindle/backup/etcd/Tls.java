@@ -3,6 +3,7 @@ package dev.rekindle.backup.etcd;
 import dev.rekindle.backup.etcd.EtcdException.Kind;
 import dev.rekindle.common.text.UserInput;
 import dev.rekindle.common.tls.PemCertificates;
+import dev.rekindle.common.tls.Trust;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -16,6 +17,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -23,6 +25,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import javax.security.auth.x500.X500Principal;
 
 /** Builds a TLS context from PEM files with the JDK's provider. */
@@ -213,5 +217,20 @@ final class Tls {
             }
             return content;
         }
+    }
+
+    /** Builds a context for the JDK's HTTPS client and server. */
+    static SSLContext jdkContext(Path ca, Path certificate, Path key) throws IOException, GeneralSecurityException {
+        ClientIdentity identity = ClientIdentity.read(certificate, key);
+        char[] noPassword = new char[0];
+        KeyStore keys = KeyStore.getInstance("PKCS12");
+        keys.load(null, noPassword);
+        keys.setKeyEntry(
+                "identity", identity.key(), noPassword, identity.chain().toArray(X509Certificate[]::new));
+        KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        managers.init(keys, noPassword);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(managers.getKeyManagers(), Trust.only(caCertificates(ca)).managers(), null);
+        return context;
     }
 }

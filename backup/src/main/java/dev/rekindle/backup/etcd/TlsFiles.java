@@ -1,7 +1,10 @@
 package dev.rekindle.backup.etcd;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /**
  * The PEM files of a TLS connection, like etcdctl's {@code --cacert}, {@code --cert} and {@code --key}.
@@ -54,5 +57,14 @@ public record TlsFiles(
     /** Returns settings with a CA and no client certificate. */
     public static TlsFiles trusting(Path authority) {
         return new TlsFiles(Optional.of(authority), Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /** Returns a context for the JDK's HTTPS client and server. It needs all three files. */
+    public SSLContext context() throws IOException {
+        try {
+            return Tls.jdkContext(authority.orElseThrow(), clientCertificate.orElseThrow(), clientKey.orElseThrow());
+        } catch (GeneralSecurityException e) {
+            throw new IOException("the TLS files cannot be used: " + e.getMessage(), e);
+        }
     }
 }

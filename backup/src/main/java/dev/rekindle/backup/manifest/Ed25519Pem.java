@@ -28,7 +28,8 @@ final class Ed25519Pem {
     private Ed25519Pem() {}
 
     static PrivateKey privateKey(Path file) throws IOException {
-        byte[] der = block(file, "PRIVATE KEY", "openssl genpkey -algorithm ed25519 -out " + file.getFileName());
+        byte[] der =
+                block(read(file), file, "PRIVATE KEY", "openssl genpkey -algorithm ed25519 -out " + file.getFileName());
         try {
             return requireCurve(file, KeyFactory.getInstance(ALGORITHM).generatePrivate(new PKCS8EncodedKeySpec(der)));
         } catch (GeneralSecurityException e) {
@@ -37,7 +38,13 @@ final class Ed25519Pem {
     }
 
     static PublicKey publicKey(Path file) throws IOException {
-        byte[] der = block(file, "PUBLIC KEY", "openssl pkey -pubout -in PRIVATE.pem -out " + file.getFileName());
+        return publicKey(read(file), file);
+    }
+
+    /** Parses a key. Messages name the file. */
+    static PublicKey publicKey(String pemText, Path file) throws IOException {
+        byte[] der =
+                block(pemText, file, "PUBLIC KEY", "openssl pkey -pubout -in PRIVATE.pem -out " + file.getFileName());
         try {
             return requireCurve(file, KeyFactory.getInstance(ALGORITHM).generatePublic(new X509EncodedKeySpec(der)));
         } catch (GeneralSecurityException e) {
@@ -62,7 +69,7 @@ final class Ed25519Pem {
         throw new ManifestException(file + " contains a key that is not Ed25519");
     }
 
-    private static byte[] block(Path file, String kind, String howToMake) throws IOException {
+    private static String read(Path file) throws IOException {
         byte[] bytes;
         try (InputStream in = Files.newInputStream(file)) {
             bytes = in.readNBytes(MAX_BYTES + 1);
@@ -70,7 +77,10 @@ final class Ed25519Pem {
         if (bytes.length > MAX_BYTES) {
             throw new ManifestException(file + " is larger than 16 KiB and so not a key");
         }
-        String pemText = UserInput.decode(bytes);
+        return UserInput.decode(bytes);
+    }
+
+    private static byte[] block(String pemText, Path file, String kind, String howToMake) throws IOException {
         Matcher pem = Pattern.compile("-----BEGIN " + kind + "-----([^-]*)-----END " + kind + "-----")
                 .matcher(pemText);
         if (!pem.find()) {

@@ -1,6 +1,6 @@
 package dev.rekindle.backup.manifest;
 
-import dev.rekindle.objectstore.Checksum;
+import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.snapshot.SnapshotReport;
 import java.time.Instant;
 import java.util.List;
@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
  *
  * @param format {@link #FORMAT}, or {@link #ENCODED_FORMAT} with an encoding
  * @param encoding empty for a plain snapshot
+ * @param controlPlane present if it was taken with {@code --control-plane}
  */
 public record Manifest(
         int format,
@@ -27,7 +28,8 @@ public record Manifest(
         Source source,
         Subject backup,
         Times time,
-        Tool tool) {
+        Tool tool,
+        Optional<ControlPlane> controlPlane) {
 
     /** The format of a plain snapshot. */
     public static final int FORMAT = 1;
@@ -53,8 +55,14 @@ public record Manifest(
             requireHex("object.sha256", sha256);
         }
 
-        static String describe(Checksum checksum) {
-            return checksum.toString();
+        /** Describes an object that has been stored. */
+        public static StoredBytes of(StoredObject stored, String sha256) {
+            return new StoredBytes(
+                    stored.key().value(),
+                    stored.version().value(),
+                    stored.size(),
+                    sha256,
+                    stored.checksum().map(Object::toString));
         }
     }
 
@@ -250,10 +258,43 @@ public record Manifest(
         }
     }
 
+    /** Creates the manifest of an etcd that is not a control plane's. */
+    public Manifest(
+            int format,
+            StoredBytes object,
+            Optional<StoredEncoding> encoding,
+            Content snapshot,
+            Source source,
+            Subject backup,
+            Times time,
+            Tool tool) {
+        this(format, object, encoding, snapshot, source, backup, time, tool, Optional.empty());
+    }
+
     /** Creates the manifest of a plain snapshot. */
     public Manifest(
             int format, StoredBytes object, Content snapshot, Source source, Subject backup, Times time, Tool tool) {
         this(format, object, Optional.empty(), snapshot, source, backup, time, tool);
+    }
+
+    /** Returns a copy that describes this control plane. */
+    public Manifest withControlPlane(Optional<ControlPlane> other) {
+        return new Manifest(format, object, encoding, snapshot, source, backup, time, tool, other);
+    }
+
+    /** Returns this manifest with the control plane's files as its object, so that they are decoded like a snapshot. */
+    public Optional<Manifest> ofFiles() {
+        return controlPlane
+                .flatMap(ControlPlane::files)
+                .map(files -> new Manifest(
+                        files.encoding().isPresent() ? ENCODED_FORMAT : FORMAT,
+                        files.object(),
+                        files.encoding(),
+                        snapshot,
+                        source,
+                        backup,
+                        time,
+                        tool));
     }
 
     /** Returns size and digest of the decoded snapshot. */

@@ -55,22 +55,17 @@ public final class ManifestContent {
     }
 
     /** Returns the manifest for a copy, with the new key, version and store checksum. */
-    public static Manifest forCopy(Manifest manifest, StoredObject copy) {
-        var object = new Manifest.StoredBytes(
-                copy.key().value(),
-                copy.version().value(),
-                manifest.object().size(),
-                manifest.object().sha256(),
-                copy.checksum().map(Object::toString));
+    public static Manifest forCopy(Manifest manifest, StoredObject copy, Optional<ControlPlane.StoredFiles> files) {
         return new Manifest(
                 manifest.format(),
-                object,
+                Manifest.StoredBytes.of(copy, manifest.object().sha256()),
                 manifest.encoding(),
                 manifest.snapshot(),
                 manifest.source(),
                 manifest.backup(),
                 manifest.time(),
-                manifest.tool());
+                manifest.tool(),
+                manifest.controlPlane().map(plane -> plane.withFiles(files)));
     }
 
     /** Formats an enum for the manifest: {@code OTHERS_DIFFER} becomes {@code others-differ}. */

@@ -11,6 +11,7 @@ import java.security.Signature;
 import java.security.SignatureException;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -39,12 +40,22 @@ public final class ManifestVerifier {
      * read.
      */
     public static ManifestVerifier of(Collection<Path> publicKeyPems, Demand demand) throws IOException {
-        if (publicKeyPems.isEmpty()) {
+        return of(publicKeyPems, List.of(), demand);
+    }
+
+    /** Also trusts keys that are given as PEM text. */
+    public static ManifestVerifier of(Collection<Path> files, Collection<String> texts, Demand demand)
+            throws IOException {
+        if (files.isEmpty() && texts.isEmpty()) {
             throw new IllegalArgumentException("specify at least one public key to verify signatures");
         }
         var keys = new HashMap<String, PublicKey>();
-        for (Path file : publicKeyPems) {
+        for (Path file : files) {
             PublicKey key = Ed25519Pem.publicKey(file);
+            keys.put(Ed25519Pem.keyId(key), key);
+        }
+        for (String text : texts) {
+            PublicKey key = Ed25519Pem.publicKey(text, Path.of("verify.pub"));
             keys.put(Ed25519Pem.keyId(key), key);
         }
         return new ManifestVerifier(keys, demand);

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * that must remain are checked again first. Anything that changed is skipped. Deletes specify a version, so they cannot
  * hit a newer object.
  *
- * <p>The order is object, signature, manifest. A crash then leaves a manifest without an object, which no restore can
+ * <p>The order is object, files, signature, manifest. A crash then leaves a manifest without an object, which no restore can
  * use and the next prune deletes. The reverse order would leave an object that looks foreign.
  */
 public final class Prune {
@@ -93,7 +93,7 @@ public final class Prune {
     }
 
     private static List<StoredObject> removalOrder(CatalogueEntry entry) {
-        return Stream.of(entry.object(), entry.signature(), entry.manifest())
+        return Stream.of(entry.object(), entry.files(), entry.signature(), entry.manifest())
                 .flatMap(Optional::stream)
                 .toList();
     }

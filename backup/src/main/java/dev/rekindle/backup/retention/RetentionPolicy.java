@@ -115,7 +115,8 @@ public record RetentionPolicy(Keep keep, Limits limits, Guards guards) {
         return new RetentionPolicy(keep, limits, safeguards);
     }
 
-    boolean removesNothing() {
+    /** Returns whether it has neither rules nor limits. */
+    public boolean removesNothing() {
         return keep.isEmpty() && limits.isEmpty();
     }
 }

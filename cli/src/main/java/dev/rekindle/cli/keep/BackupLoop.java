@@ -6,6 +6,7 @@ import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
+import dev.rekindle.cli.store.BackupJob;
 import dev.rekindle.cli.store.BackupOptionsMixin;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.OutputClosedException;
@@ -37,13 +38,20 @@ final class BackupLoop {
 
     /** The loop's configuration. */
     record Task(
-            KeepSource source,
-            StoreUrl url,
+            BackupJob job,
             BackupOptionsMixin backupOptions,
             Timetable timetable,
             FreeSpaceCheck freeSpace,
             PruneJob pruneJob,
-            Optional<MetricsFile> metrics) {}
+            Optional<MetricsFile> metrics) {
+        KeepSource source() {
+            return new KeepSource(job.endpoints(), job.connection());
+        }
+
+        StoreUrl url() {
+            return job.url();
+        }
+    }
 
     private final Task task;
     private final Console console;
@@ -153,9 +161,9 @@ final class BackupLoop {
             if (!task.freeSpace().hasSpaceFor(databaseSize)) {
                 throw task.freeSpace().shortage(databaseSize).asException();
             }
-            KeepSource source = task.source();
+
             BackupResult result = new BackupPipeline(store, task.backupOptions().signer(), this::onEvent, clock)
-                    .run(task.backupOptions().request(source.endpoints(), source.connection(), clock.instant()));
+                    .run(task.backupOptions().request(task.job(), clock.instant()));
             log.backedUp(task.url().resolve("").toString(), result);
             prune(store);
         }

@@ -2,6 +2,7 @@ package dev.rekindle.cli.keep;
 
 import dev.rekindle.backup.retention.RetentionPolicy;
 import dev.rekindle.cli.snapshot.EtcdOptions;
+import dev.rekindle.cli.store.BackupJob;
 import dev.rekindle.cli.store.BackupOptionsMixin;
 import dev.rekindle.cli.store.RetentionOptions;
 import dev.rekindle.cli.terminal.Console;
@@ -32,9 +33,12 @@ import picocli.CommandLine.Option;
             "",
             "If --endpoints lists a single member, the members of the cluster stagger their backups evenly across the schedule's interval, up to one"
                     + " hour. Failures are logged and retried; only invalid options stop the command. It logs one line per event to stdout, or with"
-                    + " -o json one object per event."
+                    + " -o json one object per event.",
+            "",
+            "With --control-plane, the defaults are --schedule '17 * * * *' --keep-last 24 --keep-daily 7, and --min-free 2GiB for a directory."
         },
         footer = {
+            "  rekindle keep --control-plane",
             "  rekindle keep --endpoints http://127.0.0.1:2379 --to file:///var/backups/ --schedule @hourly \\",
             "      --keep-last 24 --keep-daily 7 --min-free 2GiB",
             "  rekindle keep --endpoints https://10.0.0.1:2379 --cacert ca.crt --cert client.crt \\",
@@ -42,6 +46,11 @@ import picocli.CommandLine.Option;
             "      --metrics-file keep.prom -o json"
         })
 public final class KeepCommand implements Subcommand {
+    private static final String NODE_SCHEDULE = "17 * * * *";
+    private static final int NODE_KEEP_LAST = 24;
+    private static final int NODE_KEEP_DAILY = 7;
+    private static final long NODE_MIN_FREE = 2L << 30;
+
     @Mixin
     private final EtcdOptions etcd = new EtcdOptions();
 
@@ -51,10 +60,10 @@ public final class KeepCommand implements Subcommand {
     @Option(
             names = "--schedule",
             paramLabel = "TIMES",
-            required = true,
             description =
-                    "A five-field cron expression such as '17 * * * *', a macro such as @hourly, or '@every 20m'. Uses the time zone of --zone.")
-    private String schedule = "";
+                    "A five-field cron expression such as '17 * * * *', a macro such as @hourly, or '@every 20m'. Uses the time zone of --zone."
+                            + " Required without --control-plane.")
+    private @Nullable String schedule;
 
     @Mixin
     private final RetentionOptions retention = new RetentionOptions();
@@ -74,6 +83,13 @@ public final class KeepCommand implements Subcommand {
                     "Write metrics for the textfile collector of the Prometheus node exporter, which reads *.prom files.")
     private @Nullable Path metrics;
 
+    @Option(
+            names = "--leave-program",
+            paramLabel = "DIR",
+            description =
+                    "For the container image: copy this program to DIR, so that DIR/rekindle restores the node without the image.")
+    private @Nullable Path programCopy;
+
     @Override
     public InterruptBehavior interruptBehavior() {
         return InterruptBehavior.CLEAN_UP;
@@ -81,23 +97,35 @@ public final class KeepCommand implements Subcommand {
 
     @Override
     public void run(Console console) throws Exception {
-        StoreUrl url = backupOptions.storeUrl();
+        Timetable timetable = timetable();
+        BackupJob job = backupOptions.job(etcd, console);
+        StoreUrl url = job.url();
         InstantSource clock = InstantSource.system();
         RetentionPolicy policy = retention.policy();
+        if (job.node().isPresent() && policy.removesNothing()) {
+            policy = policy.with(new RetentionPolicy.Keep(NODE_KEEP_LAST, 0, NODE_KEEP_DAILY, 0, 0, retention.zone()));
+        }
+        FreeSpaceCheck freeSpace = freeSpaceCheck(url);
+        if (programCopy != null) {
+            ProgramCopy.leave(programCopy, freeSpace, console);
+        }
         var task = new BackupLoop.Task(
-                new KeepSource(etcd.endpoints(console), etcd.connection(console)),
-                url,
+                job,
                 backupOptions,
-                timetable(),
-                freeSpaceCheck(url),
+                timetable,
+                freeSpace,
                 new PruneJob(policy, clock),
                 Optional.ofNullable(metrics).map(file -> new MetricsFile(file, url.toString())));
         new BackupLoop(task, console, clock).run();
     }
 
     private Timetable timetable() throws CommandFailedException {
+        if (schedule == null && !backupOptions.isControlPlane()) {
+            throw ErrorReport.usage("missing required option: '--schedule=TIMES'", "see rekindle keep --help")
+                    .asException();
+        }
         try {
-            return Timetable.of(schedule, retention.zone());
+            return Timetable.of(schedule == null ? NODE_SCHEDULE : schedule, retention.zone());
         } catch (IllegalArgumentException e) {
             ErrorReport error = ErrorReport.of(ExitCode.USAGE, Reason.BAD_REQUEST.toString(), "--" + e.getMessage());
             throw (error.next().isEmpty()
@@ -109,7 +137,9 @@ public final class KeepCommand implements Subcommand {
 
     private FreeSpaceCheck freeSpaceCheck(StoreUrl url) throws CommandFailedException {
         if (minFree == null) {
-            return FreeSpaceCheck.DISABLED;
+            return backupOptions.isControlPlane() && url.scheme() == StoreUrl.Scheme.FILE
+                    ? FreeSpaceCheck.of(Path.of(url.path()), NODE_MIN_FREE)
+                    : FreeSpaceCheck.DISABLED;
         }
         if (url.scheme() != StoreUrl.Scheme.FILE) {
             throw ErrorReport.usage(

@@ -5,6 +5,7 @@ import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.retention.PruneOutcome;
 import dev.rekindle.backup.retention.PruneReport.Pruned;
+import dev.rekindle.cli.snapshot.ManifestPrinter;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Console.JsonContent;
@@ -13,13 +14,11 @@ import dev.rekindle.cli.terminal.Printable;
 import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.snapshot.KeyspaceRules;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
 
 /** Logs the events of {@code rekindle keep} to stdout, one per line. */
 final class KeepLog {
@@ -52,9 +51,8 @@ final class KeepLog {
                     json.writeNumberField("revision", result.report().revision());
                     json.writeNumberField("durationMs", took.toMillis());
                 });
-        Optional<String> warning = KeyspaceRules.warning(result.report().bootRevision());
-        if (warning.isPresent()) {
-            log("BackupNote", "warning: " + warning.get(), json -> json.writeStringField("note", warning.get()));
+        for (String warning : ManifestPrinter.warnings(manifest)) {
+            log("BackupNote", "warning: " + warning, json -> json.writeStringField("note", warning));
         }
     }
 

@@ -111,6 +111,17 @@ public final class EtcdOptions {
         }
     }
 
+    /** Returns the endpoints of the flag, or else a node's own. etcdctl's variables may be meant for another etcd. */
+    public List<Endpoint> endpointsOr(Endpoint own, Console console) throws CommandFailedException {
+        return endpoints == null ? List.of(own) : endpoints(console);
+    }
+
+    /** Returns the settings with a node's own certificates, unless flags name others. */
+    public ConnectionOptions connectionOr(TlsFiles own, Console console) throws Exception {
+        ConnectionOptions given = connection(console);
+        return caFile == null && certificate == null ? given.withTls(own) : given;
+    }
+
     /** Returns the TLS and login settings. May prompt for a password. */
     public ConnectionOptions connection(Console console) throws Exception {
         var variables = new EtcdctlVariables(console.environment());

@@ -1,6 +1,7 @@
 package dev.rekindle.cli.snapshot;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.rekindle.backup.manifest.ControlPlane;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.Manifest.SeenMember;
 import dev.rekindle.cli.terminal.Elapsed;
@@ -10,7 +11,10 @@ import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.snapshot.KeyspaceRules;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Prints the manifest of a new backup. */
 public final class ManifestPrinter {
@@ -29,6 +33,19 @@ public final class ManifestPrinter {
                                 + source.etcdVersion())
                 .add("  members", comparison(source))
                 .add("  time", Elapsed.of(Duration.ofMillis(manifest.time().durationMillis())));
+        manifest.controlPlane()
+                .ifPresent(plane -> facts.add(
+                                "  node",
+                                plane.node() + ", " + plane.distribution()
+                                        + plane.kubernetesVersion()
+                                                .map(version -> " " + version)
+                                                .orElse(""))
+                        .add(
+                                "  files",
+                                plane.files()
+                                        .map(files -> ByteSize.of(files.object().size())
+                                                + (files.encoding().isPresent() ? ", encrypted" : ""))
+                                        .orElse("not stored")));
         warnings(manifest).forEach(warning -> facts.add("  warning", warning));
         facts.print(out);
         for (SeenMember member : source.members()) {
@@ -66,7 +83,29 @@ public final class ManifestPrinter {
         }
         json.writeEndArray();
         json.writeNumberField("durationMillis", manifest.time().durationMillis());
+        writeControlPlane(manifest, json);
         writeWarnings(warnings(manifest), json);
+    }
+
+    /** Writes the field {@code controlPlane} into the current JSON object, if the manifest has one. */
+    public static void writeControlPlane(Manifest manifest, JsonGenerator json) throws IOException {
+        if (manifest.controlPlane().isEmpty()) {
+            return;
+        }
+        ControlPlane plane = manifest.controlPlane().get();
+        json.writeObjectFieldStart("controlPlane");
+        json.writeStringField("distribution", plane.distribution());
+        json.writeStringField("kubernetesVersion", plane.kubernetesVersion().orElse(""));
+        json.writeStringField("node", plane.node());
+        json.writeStringField(
+                "certificatesExpire",
+                plane.certificatesExpire().map(Instant::toString).orElse(""));
+        json.writeStringField(
+                "files",
+                plane.files()
+                        .map(files -> files.encoding().isPresent() ? "encrypted" : "plain")
+                        .orElse("none"));
+        json.writeEndObject();
     }
 
     /** Writes the field {@code warnings} into the current JSON object. */
@@ -78,9 +117,21 @@ public final class ManifestPrinter {
         json.writeEndArray();
     }
 
-    private static List<String> warnings(Manifest manifest) {
-        return KeyspaceRules.warning(manifest.snapshot().bootRevision()).stream()
+    /** Returns why a backup is worth less than it seems. */
+    public static List<String> warnings(Manifest manifest) {
+        return Stream.concat(
+                        KeyspaceRules.warning(manifest.snapshot().bootRevision()).stream(),
+                        withoutFiles(manifest).stream())
                 .toList();
+    }
+
+    /** Returns the warning for a control plane's backup without its files. */
+    public static Optional<String> withoutFiles(Manifest manifest) {
+        return manifest.controlPlane()
+                .filter(plane -> plane.files().isEmpty())
+                .map(
+                        _ ->
+                                "only the snapshot is stored, so the cluster cannot be rebuilt from it: the control plane's files leave the node only encrypted; back up with --recipient");
     }
 
     private static String comparison(Manifest.Source source) {

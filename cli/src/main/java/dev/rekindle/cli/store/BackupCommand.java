@@ -47,6 +47,7 @@ import picocli.CommandLine.TypeConversionException;
                     + " written last. Existing objects are never overwritten."
         },
         footer = {
+            "  rekindle backup --control-plane",
             "  rekindle backup --endpoints http://127.0.0.1:2379 --to s3://backups/prod/",
             "  rekindle backup --endpoints https://10.0.0.1:2379,https://10.0.0.2:2379 --cacert ca.crt \\",
             "      --cert client.crt --key client.key --to gs://backups/prod/ --name nightly",
@@ -85,12 +86,12 @@ final class BackupCommand implements Subcommand {
 
     @Override
     public void run(Console console) throws Exception {
-        StoreUrl url = backupOptions.storeUrl();
+
         Thread.ofPlatform().name("manifest-writer").daemon().start(ManifestJson::preloadWriter);
+        BackupJob job = backupOptions.job(etcd, console);
+        StoreUrl url = job.url();
         InstantSource clock = InstantSource.system();
-        BackupRequest request = backupOptions
-                .request(etcd.endpoints(console), etcd.connection(console), clock.instant())
-                .spooling(spool());
+        BackupRequest request = backupOptions.request(job, clock.instant()).spooling(spool());
         request = request.with(survivor.applied(request.options(), request.endpoints()));
         Optional<ManifestSigner> signer = backupOptions.signer();
         BackupResult result;

@@ -8,18 +8,23 @@ import dev.rekindle.backup.encoding.Compression;
 import dev.rekindle.backup.encoding.ObjectEncoding;
 import dev.rekindle.backup.encoding.RecipientKey;
 import dev.rekindle.backup.encoding.Recipients;
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.StreamLimits;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.ManifestSigner;
+import dev.rekindle.cli.snapshot.EtcdOptions;
 import dev.rekindle.cli.snapshot.TimeConverter;
+import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.ToolVersion;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.controlplane.ControlPlaneNode;
+import dev.rekindle.recovery.controlplane.DurableFiles;
+import dev.rekindle.recovery.controlplane.NodeRoot;
+import dev.rekindle.recovery.controlplane.Profile;
 import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.recovery.failure.ErrorReport;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that {@code backup} and {@code keep} share. */
@@ -34,9 +40,24 @@ public final class BackupOptionsMixin {
     @Option(
             names = "--to",
             paramLabel = "URL",
-            required = true,
-            description = "The backup directory: s3://…, gs://… or file:///….")
-    private String to = "";
+            description = "The backup directory: s3://…, gs://… or file:///…. Required without --control-plane.")
+    private @Nullable String to;
+
+    @Option(
+            names = "--control-plane",
+            description =
+                    "Back up this Kubernetes node's etcd and its control plane's files. The distribution, the endpoint and the certificates are detected."
+                            + " Backups go to file:///var/lib/rekindle/, or below --to into a directory with the node's name. The files leave the node only with --recipient.")
+    private boolean controlPlane;
+
+    @Option(
+            names = "--include",
+            paramLabel = "PATH",
+            description = "With --control-plane: a further file or directory of the node. Can be repeated.")
+    private List<Path> included = List.of();
+
+    @Mixin
+    private final NodeRootOption nodeRoot = new NodeRootOption();
 
     @Option(
             names = "--name",
@@ -74,9 +95,50 @@ public final class BackupOptionsMixin {
             description = "Sign the manifest with this private key (rekindle key generate --signing).")
     private @Nullable Path signKey;
 
-    /** Returns the backup directory. */
-    public StoreUrl storeUrl() throws CommandFailedException {
-        return StoreArgument.parse(to);
+    public boolean isControlPlane() {
+        return controlPlane;
+    }
+
+    /** Resolves what is backed up, and where to. */
+    public BackupJob job(EtcdOptions etcd, Console console) throws Exception {
+        if (!controlPlane) {
+            if (to == null || !included.isEmpty()) {
+                throw ErrorReport.usage(
+                                to == null
+                                        ? "missing required option: '--to=URL'"
+                                        : "--include requires --control-plane",
+                                "pass --to, or --control-plane on a Kubernetes node")
+                        .asException();
+            }
+            return new BackupJob(
+                    StoreArgument.parse(to), etcd.endpoints(console), etcd.connection(console), Optional.empty());
+        }
+        NodeRoot root = nodeRoot.root(console);
+        ControlPlaneNode node = ControlPlaneNode.detect(
+                root,
+                included.stream().map(path -> path.toAbsolutePath().toString()).toList());
+        Profile profile = node.profile();
+        StoreUrl own = StoreUrl.of(root.resolve(ControlPlaneNode.DIRECTORY));
+        StoreUrl url = to == null ? own : StoreArgument.parse(to).resolve("");
+        if (url.toString().equals(own.toString())) {
+            Path _ = DurableFiles.privateDirectory(Path.of(own.path()));
+        } else {
+            // The nodes share one URL, but each needs its own schedule and retention.
+            url = url.path().endsWith("/" + profile.node() + "/") ? url : url.resolve(profile.node() + "/");
+            node = node.toAnotherStore();
+            if (url.scheme() == StoreUrl.Scheme.FILE
+                    && Files.isDirectory(Path.of(url.path()).resolveSibling(""))) {
+                Path _ = DurableFiles.privateDirectory(Path.of(url.path()));
+            }
+            if (url.scheme() != StoreUrl.Scheme.FILE && signKey == null) {
+                console.note("warning: rekindle node restore takes only signed backups from a bucket; add --sign-key");
+            }
+        }
+        return new BackupJob(
+                url,
+                etcd.endpointsOr(profile.endpoint(), console),
+                etcd.connectionOr(profile.tls(), console),
+                Optional.of(node));
     }
 
     /** Reads the signing key, if one was specified. */
@@ -85,16 +147,16 @@ public final class BackupOptionsMixin {
     }
 
     /** Creates a request for a backup that starts now. Reads the recipients' keys. */
-    public BackupRequest request(List<Endpoint> endpoints, ConnectionOptions connection, Instant now)
-            throws CommandFailedException, IOException {
+    public BackupRequest request(BackupJob job, Instant now) throws CommandFailedException, IOException {
         ObjectEncoding encoding = encoding();
         var limits =
                 new StreamLimits(deadline, StreamLimits.DEFAULTS.noProgress(), StreamLimits.DEFAULTS.messagesAhead());
         return new BackupRequest(
-                endpoints,
-                connection,
+                job.endpoints(),
+                job.connection(),
                 keys(now).encoded(encoding),
                 BackupOptions.DEFAULTS
+                        .withControlPlane(job.node())
                         .withStream(limits)
                         .withEncoding(encoding)
                         .withComparison(notCompared ? Comparison.SKIP : Comparison.COMPARE),

@@ -10,6 +10,7 @@ import dev.rekindle.backup.copy.CopySignature;
 import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.backup.manifest.ManifestVerifier;
 import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.cli.snapshot.ManifestPrinter;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
@@ -154,6 +155,12 @@ final class CopyCommand implements Subcommand {
                         case SNAPSHOT -> "verified against its manifest";
                         case BYTES -> "size and digest match its manifest; the content was not verified";
                     });
+            if (result.manifest().controlPlane().isPresent()) {
+                out.line("  "
+                        + ManifestPrinter.withoutFiles(result.manifest())
+                                .map(warning -> "warning: " + warning)
+                                .orElse("with the control plane's files, encrypted"));
+            }
         }
 
         @Override
@@ -164,6 +171,9 @@ final class CopyCommand implements Subcommand {
             json.writeNumberField("size", result.stored().size());
             json.writeStringField("sha256", result.manifest().object().sha256());
             json.writeStringField("proof", result.proof().name());
+            ManifestPrinter.writeControlPlane(result.manifest(), json);
+            ManifestPrinter.writeWarnings(
+                    ManifestPrinter.withoutFiles(result.manifest()).stream().toList(), json);
             json.writeEndObject();
         }
     }

@@ -25,6 +25,6 @@ final class KeyCommand implements CommandGroup {
 
     @Override
     public List<Object> subcommands() {
-        return List.of(new KeyGenerateCommand());
+        return List.of(new KeyGenerateCommand(), new KeyRecoveryCommand());
     }
 }

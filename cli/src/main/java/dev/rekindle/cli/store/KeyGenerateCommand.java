@@ -72,7 +72,7 @@ final class KeyGenerateCommand implements Subcommand {
         }
     }
 
-    private static void write(Path file, String text, String mode) throws CommandFailedException {
+    static void write(Path file, String text, String mode) throws CommandFailedException {
         var permissions = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode));
         try (FileChannel channel =
                 FileChannel.open(file, Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW), permissions)) {

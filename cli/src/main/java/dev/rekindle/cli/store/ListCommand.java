@@ -8,6 +8,7 @@ import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.catalogue.OtherTool;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.SignatureCheck;
+import dev.rekindle.cli.snapshot.ManifestPrinter;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
@@ -79,7 +80,7 @@ final class ListCommand implements Subcommand {
                                         String.valueOf(content.snapshot().revision()))
                                 .orElse("-"),
                         state(entry),
-                        entry.key() + (entry.verified() ? "" : "  (" + entry.explanation() + ")"));
+                        entry.key() + (entry.verified() ? files(entry) : "  (" + entry.explanation() + ")"));
             }
             for (String name : catalogue.unnameable()) {
                 table.row("-", "-", "-", "NOT VERIFIED", name + "  (not a valid backup name)");
@@ -93,6 +94,19 @@ final class ListCommand implements Subcommand {
             if (catalogue.entries().isEmpty() && catalogue.links().isEmpty()) {
                 out.line("the directory is empty; check the path");
             }
+        }
+
+        private static String files(CatalogueEntry entry) {
+            if (entry.state().readManifest().flatMap(Manifest::controlPlane).isEmpty()) {
+                return "";
+            }
+            return "  ("
+                    + entry.filesDefect()
+                            .orElse(
+                                    entry.hasFiles()
+                                            ? "with the control plane's files"
+                                            : "without the control plane's files")
+                    + ")";
         }
 
         private static String state(CatalogueEntry entry) {
@@ -190,6 +204,10 @@ final class ListCommand implements Subcommand {
                 json.writeNumberField("revision", manifest.get().snapshot().revision());
                 json.writeStringField("sha256", manifest.get().object().sha256());
                 json.writeStringField("clusterId", manifest.get().source().clusterId());
+                ManifestPrinter.writeControlPlane(manifest.get(), json);
+                if (entry.filesDefect().isPresent()) {
+                    json.writeStringField("filesDefect", entry.filesDefect().get());
+                }
             }
             json.writeEndObject();
         }

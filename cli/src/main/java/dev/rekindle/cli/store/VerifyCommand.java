@@ -9,6 +9,7 @@ import dev.rekindle.backup.encoding.DataKey;
 import dev.rekindle.backup.encoding.EncodingException;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.verify.DeepScan;
+import dev.rekindle.backup.verify.FilesScan;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.cli.store.BackupVerdict.Validity;
 import dev.rekindle.cli.terminal.CommandOutput;
@@ -207,6 +208,10 @@ final class VerifyCommand implements Subcommand {
             boolean untrusted = entry.state() instanceof BackupState.Complete;
             return new BackupVerdict(key, untrusted ? Validity.NOT_TRUSTED : Validity.INVALID, entry.explanation());
         }
+        if (entry.filesDefect().isPresent()) {
+            return new BackupVerdict(
+                    key, Validity.INVALID, entry.filesDefect().get() + "; only its snapshot can be restored");
+        }
         if (!deep) {
             return BackupVerdict.valid(
                     key,
@@ -216,9 +221,16 @@ final class VerifyCommand implements Subcommand {
         try {
             SnapshotReport report = scan(store, entry.object().orElseThrow(), manifest, console);
             List<Manifest.Difference> differences = manifest.verify(report);
+            Optional<Manifest> files = manifest.ofFiles();
+            if (files.isPresent()) {
+                byte[] _ = FilesScan.read(store, entry.files().orElseThrow(), files.get(), keys.dataKey(files.get()));
+            }
             return differences.isEmpty()
                     ? BackupVerdict.valid(
-                            key, "every byte verified, revision " + report.revision(), report.bootRevision())
+                            key,
+                            "every byte verified, revision " + report.revision()
+                                    + (files.isPresent() ? ", with the control plane's files" : ""),
+                            report.bootRevision())
                     : new BackupVerdict(
                             key,
                             Validity.INVALID,

@@ -8,11 +8,13 @@ import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.retention.RetentionPolicy;
 import dev.rekindle.backup.retention.RetentionPolicy.Keep;
+import dev.rekindle.cli.store.BackupJob;
 import dev.rekindle.cli.store.BackupOptionsMixin;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.OutputOptions;
 import dev.rekindle.cli.terminal.Streams;
 import dev.rekindle.objectstore.file.FileStore;
+import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdBinary;
 import dev.rekindle.testing.EtcdProcess;
@@ -61,7 +63,12 @@ class BackupLoopIT {
             backUp(etcd, start.minus(Duration.ofHours(hours)));
         }
         String newest = names().getLast();
-        long oneByteShort = used() + source(etcd).inspect().databaseSize() + MINIMUM - 1;
+        long oneByteShort = used()
+                + new KeepSource(job(etcd).endpoints(), job(etcd).connection())
+                        .inspect()
+                        .databaseSize()
+                + MINIMUM
+                - 1;
 
         runUntilABackup(
                 etcd,
@@ -116,8 +123,7 @@ class BackupLoopIT {
         BackupOptionsMixin backupOptions = backupOptions();
         var loop = new BackupLoop(
                 new BackupLoop.Task(
-                        source(etcd),
-                        backupOptions.storeUrl(),
+                        job(etcd),
                         backupOptions,
                         timetable,
                         freeSpace,
@@ -145,9 +151,12 @@ class BackupLoopIT {
         return backupOptions;
     }
 
-    private static KeepSource source(EtcdProcess etcd) {
-        return new KeepSource(
-                List.of(Endpoint.parse(etcd.clientUrl(), Endpoint.Scheme.HTTP)), ConnectionOptions.DEFAULTS);
+    private BackupJob job(EtcdProcess etcd) {
+        return new BackupJob(
+                StoreUrl.of(directory),
+                List.of(Endpoint.parse(etcd.clientUrl(), Endpoint.Scheme.HTTP)),
+                ConnectionOptions.DEFAULTS,
+                Optional.empty());
     }
 
     /** Returns a yearly schedule, so that only one backup is due however slow the machine is. */
@@ -159,10 +168,9 @@ class BackupLoopIT {
     }
 
     private void backUp(EtcdProcess etcd, Instant time) throws Exception {
-        KeepSource source = source(etcd);
         try (FileStore store = FileStore.open(directory)) {
             var _ = new BackupPipeline(store, BackupListener.SILENT, () -> time)
-                    .run(backupOptions().request(source.endpoints(), source.connection(), time));
+                    .run(backupOptions().request(job(etcd), time));
         }
     }
 

@@ -140,10 +140,14 @@ public final class Restore {
             throws RestoreException, IOException, InterruptedException {
         Optional<Path> archive;
         try {
-            Optional<Path> _ = state.checkExistingData(target.existingData());
+            if (!check.stopsEtcd()) {
+                Optional<Path> _ = state.checkExistingData(target.existingData());
+            }
             check.run();
             OwnerRules owner = new StagingArea(steps, layout).create(target.ownership(), lock.created(), progress);
             replacement.stage(owner, progress, options.shape());
+            check.staged(layout.stagedMember().resolve("snap/db"));
+
             // Staging can take minutes, in which systemd or the kubelet may have started etcd.
             archive = state.checkExistingData(target.existingData());
         } catch (RestoreException | IOException | InterruptedException | RuntimeException e) {

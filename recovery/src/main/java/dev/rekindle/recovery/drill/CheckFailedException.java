@@ -1,7 +1,7 @@
 package dev.rekindle.recovery.drill;
 
 /** A drill check failed. The message has the expected and actual values. */
-final class CheckFailedException extends Exception {
+public final class CheckFailedException extends Exception {
     private static final long serialVersionUID = 1L;
 
     CheckFailedException(String message) {

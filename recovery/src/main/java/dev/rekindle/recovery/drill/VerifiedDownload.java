@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Verifies a stored backup against its manifest while writing a decoded copy for the key comparison. */
-final class VerifiedDownload {
+public final class VerifiedDownload {
     private VerifiedDownload() {}
 
     /**
@@ -31,7 +31,7 @@ final class VerifiedDownload {
      * @throws CommandFailedException if it is not a valid snapshot
      * @throws IOException if the store or the disk fails
      */
-    static SnapshotReport download(
+    public static SnapshotReport download(
             ObjectStore store, StoredObject object, Manifest manifest, Optional<DataKey> key, Path copy)
             throws IOException, CheckFailedException, CommandFailedException {
         String name = store.location() + object.key();

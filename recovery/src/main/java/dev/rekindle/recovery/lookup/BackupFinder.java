@@ -108,7 +108,8 @@ public final class BackupFinder {
         }
     }
 
-    private static OpenBackup found(ObjectStore store, CatalogueEntry entry) throws CommandFailedException {
+    /** Returns the entry as a backup, or says why it cannot be restored. */
+    public static OpenBackup found(ObjectStore store, CatalogueEntry entry) throws CommandFailedException {
         if (entry.restorable() && entry.state() instanceof BackupState.Complete(Manifest manifest)) {
             return new OpenBackup(store, entry, manifest);
         }

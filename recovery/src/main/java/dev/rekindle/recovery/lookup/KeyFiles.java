@@ -17,16 +17,24 @@ import java.util.Optional;
  *
  * @param verifying public keys; if there are none, signatures are ignored
  * @param decrypting private keys of recipients
+ * @param recovery has further keys of both kinds
  */
-public record KeyFiles(List<Path> verifying, List<Path> decrypting) {
+public record KeyFiles(List<Path> verifying, List<Path> decrypting, Optional<RecoveryFile> recovery) {
     public KeyFiles {
         verifying = List.copyOf(verifying);
         decrypting = List.copyOf(decrypting);
     }
 
+    public KeyFiles(List<Path> verifying, List<Path> decrypting) {
+        this(verifying, decrypting, Optional.empty());
+    }
+
     /** Returns the verifier, or empty if signatures are ignored. */
     public Optional<ManifestVerifier> verifier() throws IOException {
-        return verifying.isEmpty() ? Optional.empty() : Optional.of(ManifestVerifier.of(verifying, Demand.REQUIRED));
+        List<String> texts = recovery.map(RecoveryFile::verifyKeys).orElse(List.of());
+        return verifying.isEmpty() && texts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ManifestVerifier.of(verifying, texts, Demand.REQUIRED));
     }
 
     /** Unwraps and checks the backup's data key. Returns empty if the backup is not encrypted. */
@@ -34,6 +42,9 @@ public record KeyFiles(List<Path> verifying, List<Path> decrypting) {
         List<PrivateKeys> keys = new ArrayList<>();
         for (Path file : decrypting) {
             keys.add(PrivateKeys.read(file));
+        }
+        for (String key : recovery.map(RecoveryFile::decryptKeys).orElse(List.of())) {
+            keys.add(PrivateKeys.parse(key, "a key of the recovery file"));
         }
         return KeyCheck.dataKey(manifest, keys);
     }

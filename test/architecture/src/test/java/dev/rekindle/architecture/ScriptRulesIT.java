@@ -45,8 +45,12 @@ class ScriptRulesIT {
             .lines()
             .collect(toSet());
     /** The first only starts hack/test. The others run without this repository. */
-    private static final Set<String> EXEMPT =
-            Set.of(".ci/run", "hack/cluster.d/kubeadm/systemctl", "packaging/launcher.sh", "packaging/scripts/postinstall", "packaging/scripts/preremove");
+    private static final Set<String> EXEMPT = Set.of(
+            ".ci/run",
+            "hack/cluster.d/kubeadm/systemctl",
+            "packaging/launcher.sh",
+            "packaging/scripts/postinstall",
+            "packaging/scripts/preremove");
     /** Files that a script runs as a part of itself, without a directive for ShellCheck. */
     private static final Map<String, String> PARTS =
             Map.of("hack/images", "packaging/images/", "hack/cluster", "hack/cluster.d/local/node");

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,7 +87,7 @@ public final class TestCa {
      * The subject of a certificate.
      *
      * @param organizations Kubernetes uses them as the user's groups
-     * @param dnsNames in addition to localhost and the loopback addresses
+     * @param dnsNames names or IPv4 addresses, in addition to localhost and the loopback addresses
      */
     public record Subject(String commonName, List<String> organizations, List<String> dnsNames) {
         public Subject {
@@ -202,7 +203,9 @@ public final class TestCa {
         byte[] loopback6 = new byte[16];
         loopback6[15] = 1;
         Stream<byte[]> names = Stream.concat(Stream.of("localhost"), dnsNames.stream())
-                .map(name -> Der.implicit(2, name.getBytes(StandardCharsets.US_ASCII)));
+                .map(name -> name.matches("[0-9.]+")
+                        ? Der.implicit(7, InetAddress.ofLiteral(name).getAddress())
+                        : Der.implicit(2, name.getBytes(StandardCharsets.US_ASCII)));
         Stream<byte[]> addresses = Stream.of(loopback4, loopback6).map(address -> Der.implicit(7, address));
         return Der.sequence(
                 critical(

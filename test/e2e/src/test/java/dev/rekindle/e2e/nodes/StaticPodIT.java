@@ -24,25 +24,19 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Backs up a kubeadm-style etcd with {@code config/static-pods}, wipes its disk, and restores it with the commands of
- * {@code docs/how-to/static-pods.md}.
+ * Backs up a static pod with the overlays for k3s and RKE2. {@link KubeadmIT} covers {@code config/static-pods} itself.
  */
 @Cluster
 class StaticPodIT {
-    private static final Path PROJECT = Path.of("..", "..");
-    private static final Pattern COMMANDS = Pattern.compile("(?ms)^```bash\n(.*?)^```$");
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String SYSTEM = "kube-system";
     private static final String OWN_NAMESPACE = "rekindle-nodes";
@@ -111,22 +105,6 @@ class StaticPodIT {
         // ctr leaves its parent cgroup behind, and other cgroups may be below it.
         node.run("rm -rf " + RelocatedEtcd.ROOT
                 + "\nrmdir /sys/fs/cgroup/*/k8s.io /sys/fs/cgroup/k8s.io 2>/dev/null || true");
-    }
-
-    @Test
-    void restoresEveryKeyAfterDiskLoss() throws IOException {
-        Map<String, String> before = fill();
-        install("static-pods", HowTo.page("static-pods").commands("## Install")).orFail();
-        awaitBackup();
-        loseTheDisk();
-        String said = node.run(RelocatedEtcd.rewrite(restoreCommands()));
-
-        Map<String, String> after = etcd.await("to serve", api -> content(api.list("")), keys -> true);
-        assertThat(after).as(said).isEqualTo(before);
-        long revision = etcd.await("to take a write", api -> api.put("/registry/pods/new", "new"), written -> true);
-        assertThat(revision).as("no watcher sees a revision twice").isGreaterThan(1_000_000_000);
-        Await.pollSlowly(
-                "what stands for the API server", TIMEOUT, () -> staticPods().size() == 2);
     }
 
     /** Simulates an etcd-only node with the distribution's label and certificates. */
@@ -223,16 +201,6 @@ class StaticPodIT {
                 """));
         etcd.await("to begin an empty cluster", api -> content(api.list("")), Map::isEmpty);
         etcd.await("to take a key", api -> api.put("/registry/namespaces/default", "another"), written -> true);
-    }
-
-    /** Returns the page's restore commands in order. */
-    private static String restoreCommands() throws IOException {
-        String commands = COMMANDS.matcher(Files.readString(PROJECT.resolve("docs/how-to/static-pods.md")))
-                .results()
-                .map((MatchResult block) -> block.group(1))
-                .collect(Collectors.joining());
-        assertThat(commands).contains("rekindle restore ");
-        return commands;
     }
 
     private List<Pod> staticPods() {

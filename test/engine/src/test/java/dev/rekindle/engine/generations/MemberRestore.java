@@ -1,7 +1,5 @@
 package dev.rekindle.engine.generations;
 
-import dev.rekindle.recovery.lookup.TicketSource;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.backup.SavedSnapshot;
@@ -13,6 +11,7 @@ import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.restore.Rollback;
 import dev.rekindle.localize.restore.RollbackResult;
+import dev.rekindle.recovery.lookup.TicketSource;
 import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.testing.BboltCli;

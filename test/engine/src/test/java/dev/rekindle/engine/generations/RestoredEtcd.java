@@ -1,7 +1,5 @@
 package dev.rekindle.engine.generations;
 
-import dev.rekindle.recovery.lookup.TicketSource;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.backup.BackupListener;
@@ -14,6 +12,7 @@ import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.engine.InProcessRestore;
 import dev.rekindle.localize.request.Expectations;
+import dev.rekindle.recovery.lookup.TicketSource;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdBuilder;
 import dev.rekindle.testing.EtcdCluster;

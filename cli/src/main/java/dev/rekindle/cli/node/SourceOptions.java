@@ -1,0 +1,102 @@
+package dev.rekindle.cli.node;
+
+import dev.rekindle.cli.store.DecryptKeyOptions;
+import dev.rekindle.cli.store.StoreArgument;
+import dev.rekindle.cli.store.TrustOptions;
+import dev.rekindle.cli.terminal.PathConverter;
+import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.lookup.KeyFiles;
+import dev.rekindle.recovery.node.NodeRequest;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that lead to backups, and those of an empty machine. */
+final class SourceOptions {
+    @Option(
+            names = "--recovery-file",
+            paramLabel = "FILE",
+            description = "Take the location of the backups and their keys from this file (rekindle key recovery).")
+    private Optional<Path> recoveryFile = Optional.empty();
+
+    @Option(
+            names = "--from",
+            paramLabel = "URL",
+            description =
+                    "A backup, or a directory for its newest one (default: the recovery file's, or file:///var/lib/rekindle/).")
+    private Optional<String> from = Optional.empty();
+
+    @Mixin
+    private final TrustOptions trust = new TrustOptions();
+
+    @Mixin
+    private final DecryptKeyOptions decryption = new DecryptKeyOptions();
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "For an empty machine with a new address: its node name (default: the host name).")
+    private Optional<String> name = Optional.empty();
+
+    @Option(
+            names = "--address",
+            paramLabel = "IP",
+            description =
+                    "For an empty machine with a new address: that address (default: the one that leads to the old members).")
+    private Optional<String> address = Optional.empty();
+
+    boolean namesBackup() {
+        return from.isPresent();
+    }
+
+    NodeRequest request(Optional<String> join, boolean onlyThisNode, Optional<String> replaced)
+            throws CommandFailedException {
+        if (name.filter(text -> !text.matches("[a-z0-9]([-a-z0-9.]*[a-z0-9])?")).isPresent()) {
+            throw ErrorReport.usage("--name is not the name of a Node", "use lower-case letters, digits, '-' and '.'")
+                    .asException();
+        }
+        try {
+            address.ifPresent(text -> Objects.requireNonNull(InetAddress.ofLiteral(text)));
+        } catch (IllegalArgumentException _) {
+            throw ErrorReport.usage("--address is not an IP address", "pass one such as 10.0.0.4")
+                    .asException();
+        }
+        KeyFiles keys = trust.and(decryption);
+        return new NodeRequest(
+                url(),
+                recoveryFile.map(SourceOptions::absolute),
+                keys.verifying().stream().map(SourceOptions::absolute).toList(),
+                keys.decrypting().stream().map(SourceOptions::absolute).toList(),
+                join,
+                onlyThisNode,
+                name,
+                address,
+                replaced);
+    }
+
+    /** Also takes a path, since the backups are on this machine. */
+    private Optional<String> url() throws CommandFailedException {
+        if (from.isEmpty()) {
+            return from;
+        }
+        if (from.get().isBlank() || from.get().contains("://")) {
+            StoreUrl _ = StoreArgument.parse(from.get());
+            return from;
+        }
+        Path path = new PathConverter().convert(from.get()).toAbsolutePath().normalize();
+        return Optional.of((Files.isDirectory(path)
+                        ? StoreUrl.of(path)
+                        : StoreUrl.of(path.resolveSibling("")).resolve(String.valueOf(path.getFileName())))
+                .toString());
+    }
+
+    private static String absolute(Path path) {
+        return path.toAbsolutePath().normalize().toString();
+    }
+}

@@ -1,0 +1,93 @@
+package dev.rekindle.cli.store;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.rekindle.backup.encoding.PrivateKeys;
+import dev.rekindle.cli.terminal.CommandOutput;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.Subcommand;
+import dev.rekindle.cli.terminal.TextOutput;
+import dev.rekindle.common.text.UserInput;
+import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.lookup.KeyFiles;
+import dev.rekindle.recovery.lookup.RecoveryFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code rekindle key recovery}. */
+@Command(
+        name = "recovery",
+        header = "Writes the file that restores a control plane on an empty machine.",
+        description = {
+            "It has a private key, the key that checks signatures, the location of the backups and the command to run. Keep it secret and outside"
+                    + " the cluster, with the store's credentials, which it does not contain. An existing file is never overwritten."
+        },
+        footer = {
+            "  rekindle key recovery new.recovery --location s3://backups/prod/ \\",
+            "      --decrypt-key recipient.key --verify-key backup.pub"
+        })
+final class KeyRecoveryCommand implements Subcommand {
+    @Parameters(paramLabel = "FILE", description = "The recovery file, created with mode 0600.")
+    private Path file = Path.of("");
+
+    @Option(names = "--location", paramLabel = "URL", required = true, description = "The --to of the nodes' backups.")
+    private String location = "";
+
+    @Mixin
+    private final DecryptKeyOptions decryption = new DecryptKeyOptions();
+
+    @Mixin
+    private final TrustOptions trust = new TrustOptions();
+
+    @Override
+    public void run(Console console) throws Exception {
+        StoreUrl url = StoreArgument.parse(location);
+        KeyFiles keys = trust.and(decryption);
+        if (keys.decrypting().isEmpty() || keys.verifying().isEmpty()) {
+            throw ErrorReport.usage(
+                            "a recovery file needs --decrypt-key and --verify-key",
+                            "create them with rekindle key generate, and with rekindle key generate --signing")
+                    .asException();
+        }
+        List<String> decryptKeys = new ArrayList<>();
+        for (Path key : keys.decrypting()) {
+            decryptKeys.add(PrivateKeys.read(key).json());
+        }
+        List<String> verifyKeys = new ArrayList<>();
+        for (Path key : keys.verifying()) {
+            verifyKeys.add(UserInput.decode(Files.readAllBytes(key)));
+        }
+        var recovery = new RecoveryFile(UserInput.value(location), decryptKeys, verifyKeys);
+        // The keys are checked as a restore will read them.
+        var _ = new KeyFiles(List.of(), List.of(), Optional.of(recovery)).verifier();
+        String name = String.valueOf(file.getFileName());
+        KeyGenerateCommand.write(file, recovery.toText(name), "rw-------");
+        console.result(new Written(file, url, RecoveryFile.command(name)));
+    }
+
+    private record Written(Path file, StoreUrl location, String command) implements CommandOutput {
+        @Override
+        public void writeText(TextOutput out) throws IOException {
+            out.line("written: " + file + ", for the backups in " + location);
+            out.line("  keep it secret and outside the cluster, with the store's credentials");
+            out.line("  to restore: " + command);
+        }
+
+        @Override
+        public void writeJson(JsonGenerator json) throws IOException {
+            json.writeStartObject();
+            json.writeStringField("file", file.toString());
+            json.writeStringField("location", location.toString());
+            json.writeStringField("command", command);
+            json.writeEndObject();
+        }
+    }
+}

@@ -1,0 +1,299 @@
+package dev.rekindle.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rekindle.cli.EtcdHosts.Host;
+import dev.rekindle.testing.Await;
+import dev.rekindle.testing.RunningCommand;
+import dev.rekindle.testing.Sampled;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code rekindle node} on hosts with a real etcd and no Kubernetes. */
+class NodeRestoreIT {
+    private static final Pattern JOIN = Pattern.compile("rekindle node restore --join (\\S+)\n");
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void restoresTwiceAndUndoesBoth() throws IOException {
+        try (EtcdHosts hosts = backedUp(1)) {
+            Host host = hosts.host(1);
+            host.put("/keys/after", "x");
+
+            JsonNode first = host.typing("roll back\n", "node", "restore", "--latest", "-o", "json")
+                    .orFail()
+                    .json();
+            assertThat(host.keys()).containsExactly("before");
+            host.put("/keys/between", "x");
+            JsonNode second = host.rekindle("node", "restore", "--latest", "--yes", "--roll-back", "-o", "json")
+                    .orFail()
+                    .json();
+
+            assertThat(host.keys()).containsExactly("before");
+            assertThat(second.path("revision").asLong())
+                    .isGreaterThan(first.path("revision").asLong() + 1_000_000_000);
+            assertThat(second.path("clusterId")).isNotEqualTo(first.path("clusterId"));
+            assertThat(host.path("/var/lib/rekindle-node/before-restore")).isDirectoryContaining("glob:**.db");
+            host.rekindle("node", "undo", "--yes").orFail();
+            assertThat(host.keys()).containsExactly("before", "between");
+            host.rekindle("node", "undo", "--yes").orFail();
+            assertThat(host.keys()).containsExactly("after", "before");
+            assertThat(host.rekindle("node", "undo", "--yes").orFail().out()).contains("no restore to undo");
+        }
+    }
+
+    @Test
+    void stopsNothingWithoutConsentOrWithADamagedBackup() throws IOException {
+        try (EtcdHosts hosts = backedUp(1)) {
+            Host host = hosts.host(1);
+            host.put("/keys/after", "x");
+            String pid = Files.readString(host.path("/pid"));
+
+            assertThat(host.rekindle("node", "restore", "--latest", "--dry-run")
+                            .orFail()
+                            .err())
+                    .contains("Later writes are lost: 1 revisions", "this cluster works");
+            assertRefused(host.rekindle("node", "restore", "--latest", "--yes", "-o", "json"), "NotConfirmed");
+            assertRefused(host.typing("yes\n", "node", "restore", "--latest", "-o", "json"), "NotConfirmed");
+            assertThat(host.rekindle("node", "restore").exit()).isEqualTo(40);
+            assertThat(host.rekindle("node", "restore", "--join", "MSBub2Rl").err())
+                    .contains("incomplete");
+            assertThat(host.rekindle("node", "restore", "--from", "s3://backups/prod/")
+                            .err())
+                    .contains("must be signed");
+            Path snapshot = snapshot(host);
+            byte[] bytes = Files.readAllBytes(snapshot);
+            bytes[bytes.length / 2] ^= 1;
+            Files.write(snapshot, bytes);
+            assertThat(host.rekindle("node", "restore", "--latest", "--yes", "--roll-back")
+                            .exit())
+                    .isEqualTo(20);
+
+            assertThat(host.path("/pid")).hasContent(pid);
+            assertThat(host.keys()).containsExactly("after", "before");
+            assertThat(host.path("/var/lib/etcd/.rekindle")).doesNotExist();
+        }
+    }
+
+    @Test
+    @Sampled(oneIn = 2)
+    void asksWhichBackupIfTheEmptyEtcdWasBackedUpToo() throws IOException {
+        try (EtcdHosts hosts = backedUp(1)) {
+            Host host = hosts.host(1);
+            // Backups less than a minute apart may come from different clocks, and so have no order.
+            Path manifest = Path.of(snapshot(host).toString().replace(".db", ".manifest.json"));
+            Files.writeString(
+                    manifest, Files.readString(manifest).replaceAll("(\"(started|finished)\": \")\\d{4}", "$12020"));
+            host.loseData();
+            host.systemctl("start");
+            host.awaitWrites();
+            host.rekindle("backup", "--control-plane", "--name", "emptied").orFail();
+
+            CommandLineRun ambiguous = host.rekindle("node", "restore", "--latest", "--yes", "-o", "json");
+
+            assertThat(ambiguous.exit()).isEqualTo(40);
+            String next = ambiguous.json().at("/error/next").asText();
+            host.rekindle("node", "restore", "--yes", "--from", next.substring(next.lastIndexOf(' ') + 1))
+                    .orFail();
+            assertThat(host.keys()).containsExactly("before");
+        }
+    }
+
+    @Test
+    void rollsBackThreeMembersWithOneCommandOnEach() throws IOException {
+        try (EtcdHosts hosts = backedUp(3)) {
+            hosts.host(1).put("/keys/after", "x");
+            assertRefused(
+                    hosts.host(1)
+                            .rekindle(
+                                    "node",
+                                    "restore",
+                                    "--latest",
+                                    "--only-this-node",
+                                    "--yes",
+                                    "--roll-back",
+                                    "-o",
+                                    "json"),
+                    "OtherMembersAlive");
+
+            try (RunningCommand first = hosts.host(1).start("node", "restore", "--latest", "--yes", "--roll-back")) {
+                String ticket = awaitTicket(first);
+                assertThat(hosts.writableClusters())
+                        .as("the old cluster, which has two members left")
+                        .hasSize(1);
+                assertRefused(
+                        hosts.host(2).rekindle("node", "restore", "--latest", "--yes", "-o", "json"), "RestoreBegun");
+                hosts.host(2)
+                        .rekindle("node", "restore", "--join", ticket, "--yes")
+                        .orFail();
+                first.await(EtcdHosts.TIMEOUT).orFail();
+                assertThat(hosts.host(3)
+                                .rekindle("node", "restore", "--join", ticket, "--yes")
+                                .orFail()
+                                .out())
+                        .contains("(3 of 3)");
+                assertThat(hosts.host(3)
+                                .rekindle("node", "restore", "--join", ticket)
+                                .orFail()
+                                .out())
+                        .contains("nothing was changed");
+            }
+
+            assertThat(hosts.writableClusters()).hasSize(1);
+            assertThat(hosts.all()).allSatisfy(host -> assertThat(host.keys()).containsExactly("before"));
+        }
+    }
+
+    @Test
+    @Sampled(oneIn = 2)
+    void refusesWhileAQuorumServesAndRejoins() throws IOException {
+        try (EtcdHosts hosts = backedUp(3)) {
+            Host lost = hosts.host(1);
+            lost.put("/keys/after", "x");
+            lost.loseData();
+            hosts.host(2).awaitWrites();
+
+            CommandLineRun refused = lost.rekindle("node", "restore", "--latest", "--yes", "--roll-back", "-o", "json");
+
+            assertRefused(refused, "QuorumServes");
+            assertThat(refused.json().at("/error/next").asText()).endsWith("rekindle node rejoin");
+            lost.typing("yes\n", "node", "rejoin").orFail();
+            assertThat(lost.keys()).containsExactly("after", "before");
+        }
+    }
+
+    @Test
+    @Sampled(oneIn = 4)
+    void savesASurvivorAndGoesOnAlone() throws IOException {
+        try (EtcdHosts hosts = backedUp(3)) {
+            Host survivor = hosts.host(1);
+            survivor.put("/keys/after", "x");
+            hosts.host(2).loseData();
+            hosts.host(3).loseData();
+            assertRefused(survivor.rekindle("node", "rejoin", "--yes", "-o", "json"), "NoQuorum");
+
+            CommandLineRun waited = survivor.rekindle("node", "restore", "--latest", "--yes", "--timeout", "2s");
+
+            assertThat(waited.exit()).isEqualTo(10);
+            assertThat(waited.err()).contains("--only-this-node");
+            Matcher saved = Pattern.compile("restore it instead: .* (\\S+)\n").matcher(waited.err());
+            assertThat(saved.find()).as(waited.toString()).isTrue();
+            survivor.rekindle("node", "restore", "--from", saved.group(1), "--only-this-node", "--yes")
+                    .orFail();
+            assertThat(survivor.keys()).containsExactly("after", "before");
+            hosts.host(2).rekindle("node", "rejoin", "--yes").orFail();
+            assertThat(hosts.host(2).keys()).containsExactly("after", "before");
+        }
+    }
+
+    /** Kills a rollback of three members after each line that its first or second node prints. */
+    @Test
+    @Tag("soak")
+    void resumesOrUndoesAfterAKillAtEveryStep() throws IOException {
+        List<String> steps = List.of(
+                "verifying and staging", "stopping the control plane", "this node is restored", "starting etcd");
+        for (int round = 0; round < 2 * steps.size(); round++) {
+            String step = steps.get(round / 2);
+            try (EtcdHosts hosts = backedUp(directory.resolve("round-" + round), 3)) {
+                hosts.host(1).put("/keys/after", "x");
+                Object[] restore = {"node", "restore", "--latest", "--yes", "--roll-back"};
+                try (RunningCommand first = hosts.host(1).start(restore)) {
+                    if (step.equals("starting etcd")) {
+                        try (RunningCommand second =
+                                hosts.host(2).start("node", "restore", "--join", awaitTicket(first), "--yes")) {
+                            awaitOutput(second, step);
+                        }
+                    } else {
+                        awaitOutput(first, step);
+                    }
+                }
+                assertThat(hosts.writableClusters()).as(step).hasSizeLessThanOrEqualTo(1);
+
+                if (round % 2 == 0) {
+                    hosts.all().parallelStream()
+                            .forEach(host ->
+                                    host.rekindle("node", "undo", "--yes").orFail());
+                } else {
+                    resume(hosts, restore);
+                }
+
+                hosts.all().forEach(Host::awaitWrites);
+                assertThat(hosts.writableClusters()).as(step).hasSize(1);
+                List<String> expected = round % 2 == 0 ? List.of("after", "before") : List.of("before");
+                assertThat(hosts.all())
+                        .as(step)
+                        .allSatisfy(host -> assertThat(host.keys()).isEqualTo(expected));
+            }
+        }
+    }
+
+    private static void resume(EtcdHosts hosts, Object[] restore) throws IOException {
+        Path journal = hosts.host(2).path("/var/lib/rekindle-node/journal-1.json");
+        try (RunningCommand first = hosts.host(1).start(restore)) {
+            String ticket = Files.exists(journal)
+                    ? new ObjectMapper()
+                            .readTree(journal.toFile())
+                            .path("ticket")
+                            .asText()
+                    : awaitTicket(first);
+            hosts.host(2).rekindle("node", "restore", "--join", ticket, "--yes").orFail();
+            first.await(EtcdHosts.TIMEOUT).orFail();
+            hosts.host(3).rekindle("node", "restore", "--join", ticket, "--yes").orFail();
+        }
+    }
+
+    private EtcdHosts backedUp(int count) throws IOException {
+        return backedUp(directory, count);
+    }
+
+    private static EtcdHosts backedUp(Path parent, int count) throws IOException {
+        EtcdHosts hosts = EtcdHosts.start(parent, count);
+        try {
+            hosts.host(1).put("/keys/before", "x");
+            hosts.host(1).rekindle("backup", "--control-plane").orFail();
+            return hosts;
+        } catch (AssertionError e) {
+            hosts.close();
+            throw e;
+        }
+    }
+
+    private static Path snapshot(Host host) throws IOException {
+        try (Stream<Path> files = Files.list(host.path("/var/lib/rekindle"))) {
+            return files.filter(file -> file.toString().endsWith(".db"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private static void awaitOutput(RunningCommand command, String text) {
+        Await.until(
+                text, EtcdHosts.TIMEOUT, () -> command.output().contains(text), () -> "; it said: " + command.output());
+    }
+
+    private static String awaitTicket(RunningCommand first) {
+        Await.until(
+                "the command for the others",
+                EtcdHosts.TIMEOUT,
+                () -> JOIN.matcher(first.output()).find(),
+                () -> "; it said: " + first.output());
+        return JOIN.matcher(first.output()).results().findFirst().orElseThrow().group(1);
+    }
+
+    private static void assertRefused(CommandLineRun run, String reason) {
+        assertThat(run.exit()).as(run.toString()).isEqualTo(30);
+        assertThat(run.json().at("/error/reason").asText()).as(run.toString()).isEqualTo(reason);
+    }
+}

@@ -1,0 +1,115 @@
+package dev.rekindle.recovery.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.rekindle.backup.etcd.TlsFiles;
+import dev.rekindle.recovery.controlplane.DurableFiles;
+import dev.rekindle.recovery.controlplane.NodeRoot;
+import dev.rekindle.recovery.controlplane.StaticPod;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Asks this node's own API server, as kubeadm's administrator. */
+final class ApiServerCheck implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final String url;
+    private final HttpClient https;
+
+    ApiServerCheck(Session session, StaticPod pod) throws IOException {
+        String host = pod.flags().get("advertise-address").orElse("127.0.0.1");
+        this.url = "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":"
+                + pod.flags().get("secure-port").orElse("6443");
+        this.https = HttpClient.newBuilder()
+                .sslContext(administrator(session).context())
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(TIMEOUT)
+                .build();
+    }
+
+    /** Returns the kubeconfig that needs no RoleBinding, which only kubeadm's first node has, or else the usual one. */
+    static String kubeconfig(NodeRoot root) throws IOException {
+        return root.has("/etc/kubernetes/super-admin.conf")
+                ? "/etc/kubernetes/super-admin.conf"
+                : "/etc/kubernetes/admin.conf";
+    }
+
+    private static TlsFiles administrator(Session session) throws IOException {
+        JsonNode config = session.root().yaml(kubeconfig(session.root()));
+        JsonNode user = config.at("/users/0/user");
+        return new TlsFiles(
+                Optional.of(file(session, config.at("/clusters/0/cluster"), "certificate-authority")),
+                Optional.of(file(session, user, "client-certificate")),
+                Optional.of(file(session, user, "client-key")),
+                Optional.empty());
+    }
+
+    private static Path file(Session session, JsonNode parent, String field) throws IOException {
+        if (!parent.has(field + "-data")) {
+            return session.root().resolve(parent.path(field).asText(field));
+        }
+        Path file = session.state().work().resolve(field);
+        DurableFiles.write(
+                file,
+                Base64.getMimeDecoder().decode(parent.path(field + "-data").asText()),
+                DurableFiles.PRIVATE);
+        return file;
+    }
+
+    /** Requires it to be ready, and returns how many Secrets it has decrypted. An API server can be ready without its encryption key. */
+    int readSecrets() throws IOException, InterruptedException {
+        String _ = get("/readyz");
+        return JSON.readTree(get("/api/v1/secrets?limit=20")).path("items").size();
+    }
+
+    /** Returns the names of all Nodes, and whether each is labelled as a control plane's. */
+    Map<String, Boolean> nodes() throws IOException, InterruptedException {
+        Map<String, Boolean> nodes = new TreeMap<>();
+        JSON.readTree(get("/api/v1/nodes"))
+                .path("items")
+                .forEach(node -> nodes.put(
+                        node.at("/metadata/name").asText(),
+                        node.at("/metadata/labels").has("node-role.kubernetes.io/control-plane")));
+        return nodes;
+    }
+
+    private String get(String path) throws IOException, InterruptedException {
+        HttpResponse<String> response;
+        try {
+            response = https.send(
+                    HttpRequest.newBuilder(URI.create(url + path))
+                            .header("Accept", "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1, */*")
+                            .timeout(TIMEOUT)
+                            .build(),
+                    HttpResponse.BodyHandlers.ofString());
+        } catch (ConnectException e) {
+            throw new IOException("nothing listens at " + url, e);
+        }
+        if (response.statusCode() != 200) {
+            throw new IOException(url + path + " answers " + response.statusCode() + " "
+                    + response.body()
+                            .lines()
+                            .filter(line -> line.startsWith("[-]") || line.contains("\"Failure\""))
+                            .collect(Collectors.joining(", ")));
+        }
+        return response.body();
+    }
+
+    @Override
+    public void close() {
+        https.shutdownNow();
+    }
+}

@@ -1,0 +1,274 @@
+package dev.rekindle.recovery.node;
+
+import dev.rekindle.backup.catalogue.CatalogueEntry;
+import dev.rekindle.backup.manifest.ControlPlane;
+import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.localize.disk.PosixDisk;
+import dev.rekindle.localize.failure.RestoreException;
+import dev.rekindle.localize.request.Acceptance;
+import dev.rekindle.localize.request.Content;
+import dev.rekindle.localize.request.Expectations;
+import dev.rekindle.localize.source.SnapshotSource;
+import dev.rekindle.recovery.controlplane.FileArchive;
+import dev.rekindle.recovery.controlplane.NodeRoot;
+import dev.rekindle.recovery.controlplane.StaticPod;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.lookup.TicketSource;
+import dev.rekindle.snapshot.TrailerPolicy;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/** Restores a snapshot on the first node of a new cluster, or on one that joins it before it has a quorum. */
+record SnapshotRestore(
+        Session session,
+        NodeRequest request,
+        BackupSource backups,
+        Machine machine,
+        MemberProbe probe,
+        ClusterSituation cluster) {
+    /** Exceeds what any cluster writes between two backups. */
+    private static final long BUMP = 1_000_000_000;
+
+    /** Returns the journal of the replaced member, or empty after a dry run. */
+    Optional<Journal> begin(Optional<Journal> interrupted)
+            throws IOException, RestoreException, CommandFailedException, InterruptedException {
+        refuseIfOthersServe(interrupted.isPresent());
+        CatalogueEntry entry = backups.chosen();
+        Manifest manifest = BackupSource.manifest(entry);
+        long revision = manifest.snapshot().bootRevision();
+        // The clock stands in for the revisions of an earlier restore that left no backup. No etcd averages 1,000
+        // writes a second.
+        long bumped = Math.max(cluster.highestRevision() + BUMP, System.currentTimeMillis());
+        var ticket = new JoinTicket(
+                Machine.newToken(),
+                manifest.plain().sha256(),
+                manifest.plain().size(),
+                bumped,
+                bumped - revision,
+                newMembers());
+        Journal journal = machine.journal(
+                session.state(),
+                Journal.Role.FIRST,
+                request,
+                Optional.of(ticket),
+                Optional.of(entry.key().value()),
+                ticket.members(),
+                ticket.clusterId());
+        boolean isRollback = cluster.serving()
+                        .filter(member -> member.revision() >= revision)
+                        .isPresent()
+                && interrupted.filter(old -> old.request().equals(request)).isEmpty();
+        Optional<NodeRoot> saved = savedFiles(entry);
+        session.user().note("verifying and staging " + backups.url(entry));
+        return replace(
+                journal, backups.source(entry, session.user()), TicketSource.expectations(manifest), saved, checked -> {
+                    List<String> plan = new ArrayList<>(describe(entry));
+                    plan.addAll(checked);
+                    plan.addAll(describe(ticket));
+                    if (!session.user()
+                            .confirms(plan, isRollback ? NodeUser.Consent.ROLL_BACK : NodeUser.Consent.PROCEED)) {
+                        return false;
+                    }
+                    Optional<MemberState> newer = cluster.newerThan(revision);
+                    if (newer.isPresent()) {
+                        new NodeBackups(session).saveNewerData(probe, newer.get());
+                    }
+                    return true;
+                });
+    }
+
+    /** Returns the journal of the replaced member, or empty after a dry run. */
+    Optional<Journal> join(JoinTicket ticket)
+            throws IOException, RestoreException, CommandFailedException, InterruptedException {
+        if (machine.kind() == Machine.Kind.NEW_ADDRESS || !machine.self().isAmong(ticket.members())) {
+            throw Refusals.refused(
+                    "NotAMember",
+                    "this machine is none of the members that " + ticket.first().name()
+                            + " waits for, or no backup has its files",
+                    "run this command again when the cluster serves. If too few of " + Peer.names(ticket.members())
+                            + " are left for that, restore with --only-this-node");
+        }
+        Journal journal = machine.journal(
+                session.state(),
+                Journal.Role.JOIN,
+                request,
+                Optional.of(ticket),
+                Optional.empty(),
+                ticket.members(),
+                ticket.clusterId());
+        var expectations = new Expectations(
+                OptionalLong.of(ticket.size()),
+                Optional.of(ticket.sha256()),
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                OptionalLong.empty());
+        var source = new SnapshotServer.Download(probe.https(), probe.clientEndpoint(ticket.first()), ticket.size());
+        session.user().note("verifying and staging " + source.describe());
+        return replace(journal, source, expectations, Optional.empty(), checked -> {
+            List<String> plan = new ArrayList<>(List.of(
+                    "Join the restore that " + ticket.first().name() + " has begun, at revision "
+                            + (ticket.revision() - ticket.bump()) + ". Later writes are lost.",
+                    "Now: " + cluster.describe() + "."));
+            plan.addAll(checked);
+            plan.addAll(machine.plan());
+            return session.user().confirms(plan, NodeUser.Consent.PROCEED);
+        });
+    }
+
+    private interface Question {
+        boolean ask(List<String> checked) throws IOException, CommandFailedException, InterruptedException;
+    }
+
+    private Optional<Journal> replace(
+            Journal journal,
+            SnapshotSource source,
+            Expectations expectations,
+            Optional<NodeRoot> saved,
+            Question question)
+            throws IOException, RestoreException, CommandFailedException, InterruptedException {
+        JoinTicket ticket = journal.joinTicket();
+        var acceptance = new Acceptance(
+                expectations,
+                TrailerPolicy.REQUIRED,
+                Acceptance.EmptyKeyspace.REFUSED,
+                machine.etcd().version());
+        var content = new Content.FromSnapshot(
+                source, ticket.planFor(machine.self()), acceptance, OptionalLong.of(ticket.bump()));
+        boolean replaced = new MemberReplacer(session, machine, journal).replace(content, database -> {
+            List<String> checked;
+            try (var snapshot = new StagedSnapshot(database, machine.etcd().root())) {
+                checked = snapshot.requireFit(saved);
+                if (machine.kind() == Machine.Kind.NEW_ADDRESS) {
+                    new EmptyMachine(session).prepareInit(machine, snapshot);
+                }
+            }
+            return question.ask(checked);
+        });
+        return replaced ? Optional.of(journal) : Optional.empty();
+    }
+
+    private void refuseIfOthersServe(boolean hasStoppedItself) throws CommandFailedException {
+        Optional<JoinTicket> offered = cluster.offered();
+        if (offered.isPresent()) {
+            throw Refusals.refused(
+                    "RestoreBegun",
+                    offered.get().first().name() + " has already begun a restore, and waits for this node",
+                    "run: " + offered.get().command(request.recoveryFile()));
+        }
+        Optional<MemberState> serving = cluster.serving();
+        if (serving.isPresent() && !cluster.isSelfServing() && !hasStoppedItself) {
+            throw Refusals.refused(
+                    "QuorumServes",
+                    "the cluster serves without this node (" + cluster.describe()
+                            + "), so no data is lost and nothing needs a restore",
+                    "make this node a member again: rekindle node rejoin" + request.options());
+        }
+    }
+
+    /** Returns the members with this node first. */
+    private List<Peer> newMembers() throws CommandFailedException {
+        List<Peer> members = cluster.members();
+        boolean isAlone =
+                request.onlyThisNode() || machine.kind() == Machine.Kind.NEW_ADDRESS || lacksFilesForQuorum(members);
+        if (!isAlone && !machine.self().isAmong(members)) {
+            throw Refusals.refused(
+                    "NotAMember",
+                    "this node (" + Peer.initialCluster(List.of(machine.self())) + ") is not among the members "
+                            + Peer.initialCluster(members),
+                    "restore on one of them. If they are gone for good, add --only-this-node");
+        }
+        List<Peer> chosen = Stream.concat(
+                        Stream.of(machine.self()),
+                        members.stream().filter(peer -> !isAlone && !peer.is(machine.self())))
+                .toList();
+        List<Peer> alive = cluster.outside(chosen).stream()
+                .filter(state -> state.runsEtcd() || (state.peer().isAmong(members) && probe.isAlive(state.peer())))
+                .map(MemberState::peer)
+                .toList();
+        if (!alive.isEmpty()) {
+            throw Refusals.refused(
+                    "OtherMembersAlive",
+                    "a cluster of " + Peer.names(chosen) + " would leave out " + Peer.names(alive)
+                            + ", which may form a second cluster from its old data",
+                    "restore on a former member without --only-this-node, or first run kubeadm reset there");
+        }
+        return chosen;
+    }
+
+    /** An empty machine cannot start as its old member without that member's files. */
+    private boolean lacksFilesForQuorum(List<Peer> members) {
+        List<Peer> saved = backups.withFiles().stream()
+                .flatMap(entry -> Machine.sourceOf(entry).stream())
+                .toList();
+        return machine.kind() == Machine.Kind.OLD_ADDRESS
+                && 2
+                                * members.stream()
+                                        .filter(peer -> peer.isAmong(saved) || probe.isAlive(peer))
+                                        .count()
+                        <= members.size();
+    }
+
+    private Optional<NodeRoot> savedFiles(CatalogueEntry entry) throws IOException {
+        entry.filesDefect().ifPresent(defect -> session.user().note("warning: " + entry.key() + ": " + defect));
+        if (!entry.hasFiles()) {
+            return Optional.empty();
+        }
+        var root = new NodeRoot(session.state().work().resolve("backup"));
+        new PosixDisk().deleteTree(root.directory());
+        FileArchive.parse(backups.files(entry)).unpack(root);
+        return Optional.of(root);
+    }
+
+    private List<String> describe(CatalogueEntry entry) throws IOException {
+        Manifest manifest = BackupSource.manifest(entry);
+        long revision = manifest.snapshot().bootRevision();
+        Duration age = Duration.between(entry.time(), Instant.now());
+        String count = cluster.newerThan(revision)
+                .filter(member ->
+                        member.isOf(Long.parseUnsignedLong(manifest.source().clusterId(), 16)))
+                .map(member -> ": " + (member.revision() - revision) + " revisions")
+                .orElse("");
+        List<String> plan = new ArrayList<>(List.of(
+                "Restore " + backups.url(entry) + ", which is verified.",
+                "It was taken at " + entry.time().truncatedTo(ChronoUnit.SECONDS) + ", " + age.toHours() + " h "
+                        + age.toMinutesPart() + " min ago, at revision " + revision + ". Later writes are lost" + count
+                        + ".",
+                "Now: " + cluster.describe() + "."));
+        cluster.newerThan(revision)
+                .ifPresent(
+                        member -> plan.add("The newer data of " + member.peer().name() + " is saved first."));
+        Optional<String> version =
+                StaticPod.find(machine.etcd().root(), StaticPod.API_SERVER).flatMap(StaticPod::tag);
+        manifest.controlPlane()
+                .flatMap(ControlPlane::kubernetesVersion)
+                .filter(old -> !version.orElse(old).equals(old))
+                .ifPresent(old -> plan.add("WARNING: the backup is of Kubernetes " + old + ", and this node runs "
+                        + version.orElseThrow() + "."));
+        return plan;
+    }
+
+    private List<String> describe(JoinTicket ticket) {
+        List<String> plan = new ArrayList<>(machine.plan());
+        List<Peer> others = ticket.members().subList(1, ticket.members().size());
+        List<Peer> left = cluster.members().stream()
+                .filter(peer -> !peer.isAmong(ticket.members()))
+                .toList();
+        if (!others.isEmpty()) {
+            plan.add("Then you run one command on " + Peer.names(others)
+                    + ". The API is down until most members have run it.");
+        }
+        if (!left.isEmpty()) {
+            plan.add("The new cluster has only this node. " + Peer.names(left)
+                    + " must never start with their old disks.");
+        }
+        return plan;
+    }
+}

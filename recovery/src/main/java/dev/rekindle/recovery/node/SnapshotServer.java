@@ -1,0 +1,116 @@
+package dev.rekindle.recovery.node;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
+import com.sun.net.httpserver.HttpsServer;
+import dev.rekindle.backup.etcd.Endpoint;
+import dev.rekindle.backup.etcd.TlsFiles;
+import dev.rekindle.localize.source.SnapshotSource;
+import dev.rekindle.localize.source.SnapshotStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.ReadableByteChannel;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.Executors;
+import javax.net.ssl.SSLParameters;
+
+/**
+ * Gives the first node's snapshot to the other members. It listens on the client port of the stopped etcd, which
+ * firewalls leave open, and requires a certificate that etcd's peer port would accept.
+ */
+final class SnapshotServer implements AutoCloseable {
+    static final String TICKET_PATH = "/rekindle/restore";
+    static final String TICKET_HEADER = "Rekindle-Ticket";
+
+    private static final String SNAPSHOT_PATH = "/rekindle/snapshot";
+    private static final int LAST_DOWNLOAD_SECONDS = 600;
+
+    private final HttpsServer server;
+
+    /** Opens the decoded snapshot. */
+    interface Opener {
+        InputStream open() throws IOException;
+    }
+
+    SnapshotServer(Endpoint endpoint, TlsFiles tls, JoinTicket ticket, Opener snapshot) throws IOException {
+        server = HttpsServer.create(new InetSocketAddress(endpoint.host(), endpoint.port()), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls.context()) {
+            @Override
+            public void configure(HttpsParameters connection) {
+                SSLParameters parameters = getSSLContext().getDefaultSSLParameters();
+                parameters.setNeedClientAuth(true);
+                connection.setSSLParameters(parameters);
+            }
+        });
+        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+        server.createContext(TICKET_PATH, exchange -> {
+            try (exchange) {
+                exchange.getResponseHeaders().set(TICKET_HEADER, ticket.encode());
+                exchange.sendResponseHeaders(200, -1);
+            }
+        });
+        server.createContext(SNAPSHOT_PATH, exchange -> send(exchange, ticket.size(), snapshot));
+        server.start();
+    }
+
+    private static void send(HttpExchange exchange, long size, Opener snapshot) throws IOException {
+        try (exchange;
+                InputStream bytes = snapshot.open()) {
+            exchange.sendResponseHeaders(200, size);
+            bytes.transferTo(exchange.getResponseBody());
+        }
+    }
+
+    /** Lets a running download end, unless the user has interrupted the command. */
+    @Override
+    public void close() {
+        server.stop(Thread.currentThread().isInterrupted() ? 0 : LAST_DOWNLOAD_SECONDS);
+    }
+
+    /** The snapshot that the first node serves. The restore verifies it against the ticket. */
+    record Download(HttpClient https, Endpoint first, long length) implements SnapshotSource {
+        @Override
+        public SnapshotStream open() throws IOException, InterruptedException {
+            HttpResponse<InputStream> response = https.send(
+                    HttpRequest.newBuilder(URI.create(first + SNAPSHOT_PATH))
+                            .timeout(Duration.ofMinutes(1))
+                            .build(),
+                    HttpResponse.BodyHandlers.ofInputStream());
+            ReadableByteChannel body = Channels.newChannel(response.body());
+            if (response.statusCode() != 200) {
+                body.close();
+                throw new IOException(first + " no longer serves the snapshot; run this command again");
+            }
+            return new SnapshotStream() {
+                @Override
+                public OptionalLong size() {
+                    return OptionalLong.of(length);
+                }
+
+                @Override
+                public int read(ByteBuffer target) throws IOException {
+                    return body.read(target);
+                }
+
+                @Override
+                public void close() throws IOException {
+                    body.close();
+                }
+            };
+        }
+
+        @Override
+        public String describe() {
+            return "the snapshot from " + first;
+        }
+    }
+}
