@@ -10,6 +10,8 @@ import dev.rekindle.backup.encoding.KeyCheck;
 import dev.rekindle.backup.encoding.ObjectEncoding;
 import dev.rekindle.backup.encoding.PrivateKeys;
 import dev.rekindle.backup.encoding.Recipients;
+import dev.rekindle.backup.etcd.EtcdKv;
+import dev.rekindle.backup.manifest.ControlPlane;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.backup.member.CrossMemberResult.Finding;
@@ -29,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -107,6 +110,43 @@ class EncodedBackupIT {
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("must end with .gz.enc");
         }
+    }
+
+    @Test
+    void startsOverWhileTheControlPlanesFilesChange() throws IOException {
+        try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
+                FileStore store = FileStore.open(directory)) {
+            SnapshotSaveIT.fill(etcd.api(), 5);
+
+            assertThatThrownBy(() -> run(etcd, store, keys(), withFiles("1", "2", "3", "4", "5", "6")))
+                    .hasMessageContaining("files changed during the backup");
+            assertThat(store.list(ObjectPrefix.ROOT).objects()).isEmpty();
+
+            run(etcd, store, keys(), withFiles("old key", "new key", "new key", "new key"));
+            assertThat(store.path(BackupKeys.filesOf(keys().manifest(), false))).hasContent("new key");
+        }
+    }
+
+    /** Returns options for a node whose files have the next content each time that they are read. */
+    private static BackupOptions withFiles(String... contents) {
+        Iterator<String> next = List.of(contents).iterator();
+        return BackupOptions.DEFAULTS.withControlPlane(Optional.of(new ControlPlaneSource() {
+            @Override
+            public byte[] archive() {
+                return next.next().getBytes(StandardCharsets.UTF_8);
+            }
+
+            @Override
+            public boolean isStoreOnNode() {
+                return true;
+            }
+
+            @Override
+            public ControlPlane describe(Optional<EtcdKv> etcd, long revision) {
+                return new ControlPlane(
+                        "kubeadm", Optional.empty(), "m1", Optional.empty(), Optional.empty(), Optional.empty());
+            }
+        }));
     }
 
     private static BackupKeys keys() {

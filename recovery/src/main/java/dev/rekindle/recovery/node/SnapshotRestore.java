@@ -238,9 +238,9 @@ record SnapshotRestore(
                 .orElse("");
         List<String> plan = new ArrayList<>(List.of(
                 "Restore " + backups.url(entry) + ", which is verified.",
-                "It was taken at " + entry.time().truncatedTo(ChronoUnit.SECONDS) + ", " + age.toHours() + " h "
-                        + age.toMinutesPart() + " min ago, at revision " + revision + ". Later writes are lost" + count
-                        + ".",
+                "It was taken at " + entry.time().truncatedTo(ChronoUnit.SECONDS) + ", "
+                        + (age.toHours() == 0 ? "" : age.toHours() + " h ") + age.toMinutesPart()
+                        + " min ago, at revision " + revision + ". Later writes are lost" + count + ".",
                 "Now: " + cluster.describe() + "."));
         cluster.newerThan(revision)
                 .ifPresent(

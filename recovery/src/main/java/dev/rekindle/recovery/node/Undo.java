@@ -31,8 +31,11 @@ record Undo(Session session) {
             requireNoSecondCluster(newest);
             List<String> plan = List.of(
                     "Put back the etcd data that this node had before its last restore. What was written since is moved aside.",
-                    "This node's control plane is stopped. The API is down until most of " + Peer.names(oldest.peers())
-                            + " have their old data.");
+                    "This node's control plane is stopped."
+                            + (oldest.peers().size() == 1
+                                    ? ""
+                                    : " The API is down until most of " + Peer.names(oldest.peers())
+                                            + " have their old data."));
             if (!session.user().confirms(plan, NodeUser.Consent.PROCEED)) {
                 return NodeOutcome.DRY_RUN;
             }

@@ -39,6 +39,13 @@ public final class Minio {
         return RunningS3Server.start(home, command(access, home), S3Requests.to(access), FEATURES);
     }
 
+    /** Starts a server on another address of this machine, for clients in other network namespaces. */
+    public static RunningS3Server startOn(String address) {
+        ServerHome home = ServerHome.reserve("minio");
+        S3Access access = access(URI.create("http://" + address + ":" + home.port(0)));
+        return RunningS3Server.start(home, command(access, home), S3Requests.to(access), FEATURES);
+    }
+
     /** Starts a server with TLS that requires no client certificate. */
     public static RunningS3Server startWithTls(TestCertificates certificates) {
         ServerHome home = ServerHome.reserve("minio");
