@@ -5,6 +5,7 @@
 on() { # MACHINE FUNCTION [ARGUMENT...]
   local NAME=$1 CLUSTER_DIR=$DIR
   local DIR=$CLUSTER_DIR/$NAME CGROUP=$CGROUP-$NAME
+  # shellcheck disable=SC2034 # for local.sh
   local MARK=rekindle-node:$DIR
   "${@:2}"
 }

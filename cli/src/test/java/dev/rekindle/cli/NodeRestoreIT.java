@@ -176,6 +176,30 @@ class NodeRestoreIT {
 
     @Test
     @Sampled(oneIn = 4)
+    void keepsAnEmptyMemberThatHasJoinedByItself() throws IOException {
+        try (EtcdHosts hosts = backedUp(3)) {
+            hosts.all().forEach(Host::loseData);
+            Host last = hosts.host(3);
+            Path settings = last.path("/etc/etcd.env");
+            Files.writeString(settings, Files.readString(settings).replace("STATE=new", "STATE=existing"));
+
+            try (RunningCommand first = hosts.host(1).start("node", "restore", "--latest", "--yes")) {
+                Object[] join = {"node", "restore", "--join", awaitTicket(first), "--yes"};
+                hosts.host(2).rekindle(join).orFail();
+                first.await(EtcdHosts.TIMEOUT).orFail();
+                last.systemctl("start");
+                last.awaitWrites();
+                String pid = Files.readString(last.path("/pid"));
+
+                assertThat(last.rekindle(join).orFail().out()).contains("(3 of 3)");
+                assertThat(last.path("/pid")).hasContent(pid);
+                assertThat(last.keys()).containsExactly("before");
+            }
+        }
+    }
+
+    @Test
+    @Sampled(oneIn = 4)
     void savesASurvivorAndGoesOnAlone() throws IOException {
         try (EtcdHosts hosts = backedUp(3)) {
             Host survivor = hosts.host(1);

@@ -20,16 +20,6 @@ import java.util.stream.Stream;
 final class ProgramCopy {
     private static final String LAUNCHER = "rekindle";
 
-    /** The image has no jspawnhelper, without which Java starts programs only by fork. */
-    private static final String SCRIPT = """
-            #!/bin/sh
-            # %s
-            home=$(dirname "$(readlink -f "$0")")
-            LC_ALL=C.UTF-8 exec "$home/jre/bin/java" -XX:+UseSerialGC -XX:-UsePerfData -XX:MaxRAM=1g -XX:MaxRAMPercentage=50 \\
-              -Djdk.lang.Process.launchMechanism=FORK --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \\
-              -cp "$home/lib/*" dev.rekindle.cli.Rekindle "$@"
-            """;
-
     private ProgramCopy() {}
 
     /** Replaces an outdated copy. A failure does not keep backups from running. */
@@ -64,8 +54,15 @@ final class ProgramCopy {
         for (Path file : files.values()) {
             bytes += Files.size(file);
         }
-        String script = SCRIPT.formatted(
-                "rekindle " + ToolVersion.text() + ", " + bytes + " bytes, copied here by rekindle keep.");
+        // The image has no jspawnhelper, without which Java starts programs only by fork.
+        String script = """
+                #!/bin/sh
+                # rekindle %s, %d bytes, copied here by rekindle keep.
+                home=$(dirname "$(readlink -f "$0")")
+                LC_ALL=C.UTF-8 exec "$home/jre/bin/java" -XX:+UseSerialGC -XX:-UsePerfData -XX:MaxRAM=1g -XX:MaxRAMPercentage=50 \\
+                  -Djdk.lang.Process.launchMechanism=FORK --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \\
+                  -cp "$home/lib/*" dev.rekindle.cli.Rekindle "$@"
+                """.formatted(ToolVersion.text(), bytes);
         Path launcher = directory.resolve(LAUNCHER);
         if (Files.exists(launcher) && Files.readString(launcher).equals(script)) {
             return;

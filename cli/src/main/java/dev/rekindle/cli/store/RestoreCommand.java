@@ -86,7 +86,7 @@ final class RestoreCommand implements Subcommand {
             }
             if (found.entry().rewritten()) {
                 console.note(
-                        "note: this object was rewritten after its manifest; the restore fails if it does not match the manifest");
+                        "note: this object was copied or rewritten since the backup; the restore checks it against the manifest");
             }
             flags.restore(
                     console,

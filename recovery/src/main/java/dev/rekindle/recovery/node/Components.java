@@ -35,33 +35,46 @@ record Components(Session session) {
     /** Returns when the processes have ended and etcd's files are unlocked. A closed port shows neither. */
     void stop(Target target) throws IOException, CommandFailedException, InterruptedException {
         session.user().note("stopping the control plane");
-        Map<List<String>, Duration> graces = new HashMap<>();
-        for (String name : Stream.concat(StaticPod.CLIENTS.stream(), Stream.of(StaticPod.ETCD))
-                .toList()) {
-            StaticPod.find(session.root(), name)
-                    .ifPresent(
-                            pod -> graces.put(pod.command(), name.equals(StaticPod.ETCD) ? ETCD_GRACE : CLIENT_GRACE));
-            rename(StaticPod.runningFile(name), StaticPod.stoppedFile(name));
-        }
         if (isUnit()) {
             session.run("systemctl", "stop", "etcd");
         }
-        if (!graces.isEmpty()) {
-            Thread.sleep(KUBELET_DELAY);
-        }
-        long started = System.nanoTime();
-        Set<Long> asked = new HashSet<>();
-        session.await("the control plane to stop", STOP_TIMEOUT, () -> {
-            signal(graces, Duration.ofNanos(System.nanoTime() - started), asked);
+        stopPods(Stream.concat(StaticPod.CLIENTS.stream(), Stream.of(StaticPod.ETCD))
+                .toList());
+        session.await("etcd to stop", STOP_TIMEOUT, () -> {
             try {
                 new MemberFiles(target.dataDir(), new PosixDisk()).refuseIfInUse(target.walDir());
                 return true;
             } catch (TargetRefusedException e) {
                 throw new IOException(
-                        "etcd still runs. The kubelet also starts it from a copy of etcd.yaml in "
-                                + StaticPod.DIRECTORY,
+                        "it still runs. The kubelet also starts it from a copy of etcd.yaml in " + StaticPod.DIRECTORY,
                         e);
             }
+        });
+    }
+
+    /** Stops all but etcd. */
+    void stopClients() throws IOException, CommandFailedException, InterruptedException {
+        session.user().note("stopping the API server and the controllers");
+        stopPods(StaticPod.CLIENTS);
+    }
+
+    private void stopPods(List<String> names) throws IOException, CommandFailedException, InterruptedException {
+        Map<List<String>, Duration> graces = new HashMap<>();
+        for (String name : names) {
+            StaticPod.find(session.root(), name)
+                    .ifPresent(
+                            pod -> graces.put(pod.command(), name.equals(StaticPod.ETCD) ? ETCD_GRACE : CLIENT_GRACE));
+            rename(StaticPod.runningFile(name), StaticPod.stoppedFile(name));
+        }
+        if (graces.isEmpty()) {
+            return;
+        }
+        Thread.sleep(KUBELET_DELAY);
+        long started = System.nanoTime();
+        Set<Long> asked = new HashSet<>();
+        session.await("the static pods to stop", STOP_TIMEOUT, () -> {
+            signal(graces, Duration.ofNanos(System.nanoTime() - started), asked);
+            return true;
         });
     }
 

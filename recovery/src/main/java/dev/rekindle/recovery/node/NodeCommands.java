@@ -208,22 +208,6 @@ public record NodeCommands(NodeRoot root, NodeUser user, Duration timeout, Strin
                         "no cluster serves that this node could join (" + cluster.describe() + ")",
                         "bring the other members back, or restore: rekindle node restore"
                                 + rejoin.request().options() + " --latest"));
-        if (!serving.equals(cluster.self())) {
-            return rejoin.run(serving);
-        }
-        Optional<Journal> interrupted =
-                rejoin.session().state().unfinished().filter(journal -> journal.role() == Journal.Role.REJOIN);
-        if (interrupted.isEmpty()) {
-            return NodeOutcome.of(
-                    NodeOutcome.Result.UNCHANGED,
-                    serving.peer().name() + " already serves as a member; nothing was changed");
-        }
-        return rejoin.session()
-                        .user()
-                        .confirms(
-                                List.of("Go on with the interrupted rejoin, whose member serves."),
-                                NodeUser.Consent.NONE)
-                ? Rejoin.complete(rejoin.session(), interrupted.get())
-                : NodeOutcome.DRY_RUN;
+        return serving.equals(cluster.self()) ? rejoin.finish(serving, ticket.isPresent()) : rejoin.run(serving);
     }
 }

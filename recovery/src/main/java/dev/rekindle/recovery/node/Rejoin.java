@@ -20,16 +20,8 @@ record Rejoin(Session session, NodeRequest request, Machine machine, MemberProbe
     /** An interrupted run starts over, because that is right after every step. */
     NodeOutcome run(MemberState serving)
             throws IOException, RestoreException, CommandFailedException, InterruptedException {
-        long clusterId = serving.status().orElseThrow().clusterId();
         List<Peer> removed = removed(serving);
-        Journal journal = machine.journal(
-                session.state(),
-                Journal.Role.REJOIN,
-                request,
-                Optional.empty(),
-                Optional.empty(),
-                Peer.voters(serving.members()),
-                clusterId);
+        Journal journal = journal(serving);
         List<String> plan = new ArrayList<>(List.of(
                 "Make " + machine.self().name() + " a member of the cluster that serves. No data is lost.",
                 "Now: " + cluster.describe() + "."));
@@ -61,12 +53,53 @@ record Rejoin(Session session, NodeRequest request, Machine machine, MemberProbe
             }
         }
         session.state().write(journal.in(Journal.Phase.SERVED));
-        return complete(session, journal);
+        return complete(journal);
+    }
+
+    /**
+     * Does what is left on a node whose member already serves.
+     *
+     * @param isRestored the cluster comes from a restore, which an etcd without data joins by itself
+     */
+    NodeOutcome finish(MemberState self, boolean isRestored)
+            throws IOException, CommandFailedException, InterruptedException {
+        Journal journal = journal(self);
+        Optional<Journal> known = session.state().journals().stream()
+                .filter(old -> old.clusterId().equals(journal.clusterId()))
+                .findFirst();
+        Optional<Journal> interrupted = known.filter(Journal::isUnfinished);
+        if (interrupted.isEmpty() && (known.isPresent() || !isRestored)) {
+            return NodeOutcome.of(
+                    NodeOutcome.Result.UNCHANGED,
+                    self.peer().name() + " already serves as a member; nothing was changed");
+        }
+        List<String> plan = List.of(
+                "This node's etcd already serves in the cluster. Its API server, controllers and kubelet are restarted.");
+        if (!session.user()
+                .confirms(plan, interrupted.isPresent() ? NodeUser.Consent.NONE : NodeUser.Consent.PROCEED)) {
+            return NodeOutcome.DRY_RUN;
+        }
+        Journal served = interrupted.orElse(journal).in(Journal.Phase.SERVED);
+        session.state().write(served);
+        var components = new Components(session);
+        components.stopClients();
+        components.restartKubelet();
+        return complete(served);
+    }
+
+    private Journal journal(MemberState serving) throws IOException {
+        return machine.journal(
+                session.state(),
+                Journal.Role.REJOIN,
+                request,
+                Optional.empty(),
+                Optional.empty(),
+                Peer.voters(serving.members()),
+                serving.status().orElseThrow().clusterId());
     }
 
     /** Verifies a node that has become a voter. */
-    static NodeOutcome complete(Session session, Journal journal)
-            throws IOException, CommandFailedException, InterruptedException {
+    private NodeOutcome complete(Journal journal) throws IOException, CommandFailedException, InterruptedException {
         var startup = new Startup(session);
         NodeOutcome outcome = startup.complete(
                 journal,

@@ -43,9 +43,9 @@ record SnapshotRestore(
         CatalogueEntry entry = backups.chosen();
         Manifest manifest = BackupSource.manifest(entry);
         long revision = manifest.snapshot().bootRevision();
-        // The clock stands in for the revisions of an earlier restore that left no backup. No etcd averages 1,000
-        // writes a second.
-        long bumped = Math.max(cluster.highestRevision() + BUMP, System.currentTimeMillis());
+        // The age stands in for the revisions of an earlier restore that left no backup: no etcd averages 1,000 writes
+        // a second.
+        long bumped = cluster.highestRevision() + BUMP + age(entry).toMillis();
         var ticket = new JoinTicket(
                 Machine.newToken(),
                 manifest.plain().sha256(),
@@ -95,6 +95,7 @@ record SnapshotRestore(
                     "run this command again when the cluster serves. If too few of " + Peer.names(ticket.members())
                             + " are left for that, restore with --only-this-node");
         }
+        long clusterId = ticket.clusterId();
         Journal journal = machine.journal(
                 session.state(),
                 Journal.Role.JOIN,
@@ -102,7 +103,7 @@ record SnapshotRestore(
                 Optional.of(ticket),
                 Optional.empty(),
                 ticket.members(),
-                ticket.clusterId());
+                clusterId);
         var expectations = new Expectations(
                 OptionalLong.of(ticket.size()),
                 Optional.of(ticket.sha256()),
@@ -119,7 +120,16 @@ record SnapshotRestore(
                     "Now: " + cluster.describe() + "."));
             plan.addAll(checked);
             plan.addAll(machine.plan());
-            return session.user().confirms(plan, NodeUser.Consent.PROCEED);
+            boolean isConfirmed = session.user().confirms(plan, NodeUser.Consent.PROCEED);
+            // A member must not forget what it has acknowledged.
+            if (isConfirmed
+                    && !probe.running(List.of(machine.self()), clusterId).isEmpty()) {
+                throw Refusals.refused(
+                        "AlreadyJoined",
+                        "this node's etcd has meanwhile joined the restored cluster",
+                        "run the same command again");
+            }
+            return isConfirmed;
         });
     }
 
@@ -230,7 +240,7 @@ record SnapshotRestore(
     private List<String> describe(CatalogueEntry entry) throws IOException {
         Manifest manifest = BackupSource.manifest(entry);
         long revision = manifest.snapshot().bootRevision();
-        Duration age = Duration.between(entry.time(), Instant.now());
+        Duration age = age(entry);
         String count = cluster.newerThan(revision)
                 .filter(member ->
                         member.isOf(Long.parseUnsignedLong(manifest.source().clusterId(), 16)))
@@ -270,5 +280,10 @@ record SnapshotRestore(
                     + " must never start with their old disks.");
         }
         return plan;
+    }
+
+    private static Duration age(CatalogueEntry entry) {
+        Duration age = Duration.between(entry.time(), Instant.now());
+        return age.isNegative() ? Duration.ZERO : age;
     }
 }

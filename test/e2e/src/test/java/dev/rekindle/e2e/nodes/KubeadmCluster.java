@@ -90,8 +90,9 @@ final class KubeadmCluster implements AutoCloseable {
                 kubectl create clusterrolebinding reader --clusterrole=cluster-admin --serviceaccount=default:default
                 kubectl create token default --duration=2h >$OUTSIDE/token
                 cp /etc/kubernetes/admin.conf /etc/kubernetes/pki/ca.crt $OUTSIDE/
-                cp -r /etc/kubernetes/pki/etcd $OUTSIDE/
-                openssl pkcs8 -topk8 -nocrypt -in $OUTSIDE/etcd/healthcheck-client.key -out $OUTSIDE/etcd/client.key
+                cp /etc/kubernetes/pki/etcd/ca.crt $OUTSIDE/etcd-ca.crt
+                openssl req -x509 -CA $OUTSIDE/etcd-ca.crt -CAkey /etc/kubernetes/pki/etcd/ca.key -subj /CN=test \\
+                  -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -keyout $OUTSIDE/client.key -out $OUTSIDE/client.crt
                 """.formatted(CANARY));
         original = objects("m1");
     }
@@ -171,11 +172,10 @@ final class KubeadmCluster implements AutoCloseable {
     }
 
     EtcdApi etcd(String machine) {
-        Path pki = outside.path().resolve("etcd");
+        Path pki = outside.path();
         return EtcdApi.of(
                 "https://" + address(machine) + ":2379",
-                new PemPair(pki.resolve("healthcheck-client.crt"), pki.resolve("client.key"))
-                        .trusting(pki.resolve("ca.crt")));
+                new PemPair(pki.resolve("client.crt"), pki.resolve("client.key")).trusting(pki.resolve("etcd-ca.crt")));
     }
 
     /** Runs a script as root on a machine, up to the first command that fails. */

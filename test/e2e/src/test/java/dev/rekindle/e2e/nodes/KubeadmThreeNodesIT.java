@@ -66,9 +66,9 @@ class KubeadmThreeNodesIT {
     @Test
     @Order(2)
     void refusesToRestoreOneLostNodeAndRejoinsIt() {
-        cluster.run("m2", "kubectl create configmap later");
-        cluster.loseData("m1");
-        rejoin("m1", "data", answering("yes", RESTORE));
+        cluster.run("m1", "kubectl create configmap later");
+        cluster.loseData("m2");
+        rejoin("m2", "data", answering("yes", RESTORE));
         cluster.wipe("m3");
         rejoin("m3", "disk", REBUILD);
 
@@ -76,9 +76,44 @@ class KubeadmThreeNodesIT {
         assertRestored(NODES);
     }
 
+    @Test
+    @Order(3)
+    void leavesNoKeyOrSecretInTheBucket() {
+        String search = """
+                { for key in /etc/kubernetes/pki/{ca,etcd/ca,front-proxy-ca,sa}.key; do sed -n 3p $key; done
+                  sed -n 's/.*secret: "\\(.*\\)".*/\\1/p' /etc/kubernetes/encryption/config.yaml
+                  echo %s; printf %1$s | base64; echo kube-root-ca.crt; } >wanted
+                found() { for file; do gzip -dcf "$file" | grep -aoFf wanted || true; done | sort -u | wc -l; }
+                """.formatted(KubeadmCluster.CANARY);
+        cluster.run("m1", """
+                aws() { curl -fsS --aws-sigv4 aws:amz:$AWS_REGION:s3 --user $AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY "$AWS_ENDPOINT_URL/backups$1"; }
+                mkdir bucket
+                for key in $(aws '' | grep -o '<Key>[^<]*' | cut -c6-); do aws "/$key" >"bucket/${key//\\//_}"; done
+                """);
+
+        assertThat(cluster.run("m1", "ls bucket").out().lines()).hasSize(12);
+        assertThat(cluster.run("m1", search + "found bucket/*").out()).isEqualToIgnoringWhitespace("0");
+        assertThat(cluster.run("m1", search + "found /var/lib/rekindle/backup-*")
+                        .out())
+                .as("the plain backups on the node have the five keys and the ConfigMap's name")
+                .isEqualToIgnoringWhitespace("6");
+    }
+
+    @Test
+    @Order(4)
+    void rebuildsThreeEmptyMachines() {
+        NODES.forEach(node -> cluster.hack("cluster", "power-off", node));
+        cluster.wipe("m1", "m2", "m3");
+
+        restore("three empty disks", REBUILD, List.of("m2", "m3", "m1"));
+
+        NODES.forEach(cluster::assertOldCredentialsWork);
+        cluster.awaitReady("m1", "m2", "m3");
+    }
+
     /** A moment is a line of progress and the milliseconds after it. */
     @ParameterizedTest
-    @Order(3)
+    @Order(5)
     @CsvSource(delimiter = '|', textBlock = """
             m1 m2 m3 | verifying+0,saved the newer+0,stopping+1200 | stopping+0        | stopping+0
             m1 m3 m2 | stopping+0                                  | stopping+1500     | stopping+2500
@@ -113,41 +148,6 @@ class KubeadmThreeNodesIT {
                     .isGreaterThan(1_000_000_000);
         }
         assertRestored(NODES);
-    }
-
-    @Test
-    @Order(4)
-    void leavesNoKeyOrSecretInTheBucket() {
-        String search = """
-                { for key in /etc/kubernetes/pki/{ca,etcd/ca,front-proxy-ca,sa}.key; do sed -n 3p $key; done
-                  sed -n 's/.*secret: "\\(.*\\)".*/\\1/p' /etc/kubernetes/encryption/config.yaml
-                  echo %s; printf %1$s | base64; echo kube-root-ca.crt; } >wanted
-                found() { for file; do gzip -dcf "$file" | grep -aoFf wanted || true; done | sort -u | wc -l; }
-                """.formatted(KubeadmCluster.CANARY);
-        cluster.run("m1", """
-                aws() { curl -fsS --aws-sigv4 aws:amz:$AWS_REGION:s3 --user $AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY "$AWS_ENDPOINT_URL/backups$1"; }
-                mkdir bucket
-                for key in $(aws '' | grep -o '<Key>[^<]*' | cut -c6-); do aws "/$key" >"bucket/${key//\\//_}"; done
-                """);
-
-        assertThat(cluster.run("m1", "ls bucket").out().lines()).hasSize(9);
-        assertThat(cluster.run("m1", search + "found bucket/*").out()).isEqualToIgnoringWhitespace("0");
-        assertThat(cluster.run("m1", search + "found /var/lib/rekindle/backup-*")
-                        .out())
-                .as("the plain backups on the node have the five keys and the ConfigMap's name")
-                .isEqualToIgnoringWhitespace("6");
-    }
-
-    @Test
-    @Order(5)
-    void rebuildsThreeEmptyMachines() {
-        NODES.forEach(node -> cluster.hack("cluster", "power-off", node));
-        cluster.wipe("m1", "m2", "m3");
-
-        restore("three empty disks", REBUILD, List.of("m2", "m3", "m1"));
-
-        NODES.forEach(cluster::assertOldCredentialsWork);
-        cluster.awaitReady("m1", "m2", "m3");
     }
 
     @Test

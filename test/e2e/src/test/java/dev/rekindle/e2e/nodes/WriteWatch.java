@@ -25,7 +25,10 @@ final class WriteWatch implements AutoCloseable {
     private final Queue<String> violations = new ConcurrentLinkedQueue<>();
 
     WriteWatch(KubeadmCluster cluster, List<String> machines) {
-        machines.forEach(machine -> threads.execute(() -> write(machine, cluster.etcd(machine))));
+        for (String machine : machines) {
+            EtcdApi etcd = cluster.etcd(machine);
+            threads.execute(() -> write(machine, etcd));
+        }
     }
 
     List<String> violations() {
