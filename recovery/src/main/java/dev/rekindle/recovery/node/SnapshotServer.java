@@ -21,6 +21,9 @@ import java.nio.channels.ReadableByteChannel;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import javax.net.ssl.SSLParameters;
 
 /**
@@ -35,6 +38,9 @@ final class SnapshotServer implements AutoCloseable {
     private static final int LAST_DOWNLOAD_SECONDS = 600;
 
     private final HttpsServer server;
+
+    /** Each running download holds the read lock. */
+    private final ReadWriteLock downloads = new ReentrantReadWriteLock();
 
     /** Opens the decoded snapshot. */
     interface Opener {
@@ -62,18 +68,30 @@ final class SnapshotServer implements AutoCloseable {
         server.start();
     }
 
-    private static void send(HttpExchange exchange, long size, Opener snapshot) throws IOException {
+    private void send(HttpExchange exchange, long size, Opener snapshot) throws IOException {
+        downloads.readLock().lock();
         try (exchange;
                 InputStream bytes = snapshot.open()) {
             exchange.sendResponseHeaders(200, size);
             bytes.transferTo(exchange.getResponseBody());
+        } finally {
+            downloads.readLock().unlock();
         }
     }
 
     /** Lets a running download end, unless the user has interrupted the command. */
     @Override
     public void close() {
-        server.stop(Thread.currentThread().isInterrupted() ? 0 : LAST_DOWNLOAD_SECONDS);
+        // The server's own delay would also wait for etcd's clients, whose requests may never end.
+        try {
+            if (downloads.writeLock().tryLock(LAST_DOWNLOAD_SECONDS, TimeUnit.SECONDS)) {
+                downloads.writeLock().unlock();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            server.stop(0);
+        }
     }
 
     /** The snapshot that the first node serves. The restore verifies it against the ticket. */
