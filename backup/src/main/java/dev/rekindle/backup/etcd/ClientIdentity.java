@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
+import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.SignatureException;
@@ -11,6 +12,8 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
 
 /** A client's private key and certificate chain, leaf first. Both may come from one file. */
 record ClientIdentity(PrivateKey key, List<X509Certificate> chain) {
@@ -70,5 +73,16 @@ record ClientIdentity(PrivateKey key, List<X509Certificate> chain) {
     @Override
     public String toString() {
         return "ClientIdentity[" + chain.getFirst().getSubjectX500Principal() + "]";
+    }
+
+    /** Returns managers that present this identity, as a client or as a server. */
+    KeyManager[] keyManagers() throws IOException, GeneralSecurityException {
+        char[] noPassword = new char[0];
+        KeyStore keys = KeyStore.getInstance("PKCS12");
+        keys.load(null, noPassword);
+        keys.setKeyEntry("identity", key, noPassword, chain.toArray(X509Certificate[]::new));
+        KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        managers.init(keys, noPassword);
+        return managers.getKeyManagers();
     }
 }

@@ -17,7 +17,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -25,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.security.auth.x500.X500Principal;
 
@@ -221,16 +219,11 @@ final class Tls {
 
     /** Builds a context for the JDK's HTTPS client and server. */
     static SSLContext jdkContext(Path ca, Path certificate, Path key) throws IOException, GeneralSecurityException {
-        ClientIdentity identity = ClientIdentity.read(certificate, key);
-        char[] noPassword = new char[0];
-        KeyStore keys = KeyStore.getInstance("PKCS12");
-        keys.load(null, noPassword);
-        keys.setKeyEntry(
-                "identity", identity.key(), noPassword, identity.chain().toArray(X509Certificate[]::new));
-        KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        managers.init(keys, noPassword);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(managers.getKeyManagers(), Trust.only(caCertificates(ca)).managers(), null);
+        context.init(
+                ClientIdentity.read(certificate, key).keyManagers(),
+                Trust.only(caCertificates(ca)).managers(),
+                null);
         return context;
     }
 }

@@ -63,7 +63,7 @@ class ScriptRulesIT {
     /** What Debian's required packages have, and what macOS has in their place. */
     private static final Set<String> EVERY_MACHINE = words("""
             apt-cache apt-get awk base64 basename bash cat chmod chown chroot cmp comm cp cut date dd diff dirname dpkg-deb du env find flock getconf grep gzip head id
-            install ldd ln locale ls mkdir mktemp mount mv od paste readlink realpath rm rmdir sed seq setsid sh sha1sum sha256sum sleep sort stat tac tail tar tee
+            install ldd ln locale ls mkdir mknod mktemp mount mv od paste readlink realpath rm rmdir sed seq setsid sh sha1sum sha256sum sleep sort stat tac tail tar tee
             timeout touch tr uname uniq unshare wc xargs shasum unzip""");
     /** Commands that run their arguments. */
     private static final Set<String> WRAPPERS = words("await env nice serve setsid timeout unshare until_it xargs");

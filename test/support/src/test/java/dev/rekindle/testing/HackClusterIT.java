@@ -194,7 +194,8 @@ class HackClusterIT {
         assertThat(cluster("up", "--driver", "minikube").err())
                 .contains("unknown driver 'minikube'; known: kind, local");
         assertThat(cluster("up", "--apiservers", "0").err()).contains("a number from 1 to 9, not '0'");
-        assertThat(cluster("up", "--nodes", "3").err()).contains("up does not know '--nodes'");
+        assertThat(cluster("up", "--workers", "3").err()).contains("up does not know '--workers'");
+        assertThat(cluster("up", "--nodes", "3").err()).contains("--nodes needs --driver kubeadm");
         assertThat(cluster("upp").err()).contains("unknown command 'upp'");
     }
 
