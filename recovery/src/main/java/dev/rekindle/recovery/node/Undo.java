@@ -28,7 +28,14 @@ record Undo(Session session) {
         Journal oldest = journals.getLast();
         if (newest.phase() != Journal.Phase.UNDOING) {
             requireOldData(journals);
-            requireNoSecondCluster(newest);
+            for (Journal journal : journals.reversed()) {
+                // Without an archive, the restore was interrupted before it replaced anything.
+                Optional<Path> archive = journal.archive();
+                if (archive.isPresent()) {
+                    requireNoSecondCluster(archive.get(), newest.peers());
+                    break;
+                }
+            }
             List<String> plan = List.of(
                     "Put back the etcd data that this node had before its last restore. What was written since is moved aside.",
                     "This node's control plane is stopped."
@@ -100,18 +107,16 @@ record Undo(Session session) {
     }
 
     /** The old cluster has other members than one that was restored on fewer nodes, so both could have a quorum. */
-    private void requireNoSecondCluster(Journal journal)
+    private void requireNoSecondCluster(Path archive, List<Peer> restored)
             throws IOException, CommandFailedException, InterruptedException {
         LocalEtcd etcd = session.etcd();
         Peer self = Peer.of(etcd);
-        List<Peer> old = journal.archive()
-                .map(Path::getParent)
-                .flatMap(ClusterSituation::ofData)
+        List<Peer> old = ClusterSituation.ofData(archive.resolveSibling(""))
                 .map(ClusterSituation.Membership::peers)
                 .orElse(List.of(self));
         try (var probe = new MemberProbe(etcd, self)) {
-            for (MemberState state : probe.survey(
-                    Stream.concat(old.stream(), journal.peers().stream()).toList())) {
+            for (MemberState state :
+                    probe.survey(Stream.concat(old.stream(), restored.stream()).toList())) {
                 List<Peer> voters = Peer.voters(state.members());
                 boolean isSameMembers =
                         voters.size() == old.size() && voters.stream().allMatch(peer -> peer.isAmong(old));
