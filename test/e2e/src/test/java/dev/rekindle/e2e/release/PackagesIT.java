@@ -85,6 +85,7 @@ class PackagesIT {
                         "--root=" + root.directory(),
                         "--man=no",
                         "--recursive-errors=no",
+                        "rekindle-control-plane.service",
                         "rekindle-keep.service",
                         "rekindle-keep@events.service")
                 .run()
