@@ -26,18 +26,6 @@ import java.util.stream.Collectors;
 final class EtcdHosts implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-    private static final String SYSTEMCTL = """
-            root=%s
-            case $1 in
-              stop) pid=$(cat "$root/pid" 2>/dev/null) || exit 0; kill -9 "$pid"; while grep -qs '^State:.[^Z]' "/proc/$pid/status"; do sleep 0.05; done; rm -f "$root/pid" ;;
-              start)
-                ! grep -qs '^State:.[^Z]' "/proc/$(cat "$root/pid" 2>/dev/null || echo none)/status" || exit 0
-                set -a; . <(sed -n "s|=/|=$root/|; /^ETCD_/p" "$root/etc/etcd.env"); set +a
-                setsid %s --unsafe-no-fsync >>"$root/log" 2>&1 </dev/null &
-                echo $! >"$root/pid" ;;
-            esac
-            """;
-
     private final LoopbackPort clientPort = LoopbackPort.reserve();
     private final LoopbackPort peerPort = LoopbackPort.reserve();
     private final List<Host> hosts = new ArrayList<>();
@@ -56,6 +44,20 @@ final class EtcdHosts implements AutoCloseable {
         }
         cluster.hosts.forEach(Host::awaitWrites);
         return cluster;
+    }
+
+    private static String systemctlScript(Path root) {
+        return """
+            root=%s
+            case $1 in
+              stop) pid=$(cat "$root/pid" 2>/dev/null) || exit 0; kill -9 "$pid"; while grep -qs '^State:.[^Z]' "/proc/$pid/status"; do sleep 0.05; done; rm -f "$root/pid" ;;
+              start)
+                ! grep -qs '^State:.[^Z]' "/proc/$(cat "$root/pid" 2>/dev/null || echo none)/status" || exit 0
+                set -a; . <(sed -n "s|=/|=$root/|; /^ETCD_/p" "$root/etc/etcd.env"); set +a
+                setsid %s --unsafe-no-fsync >>"$root/log" 2>&1 </dev/null &
+                echo $! >"$root/pid" ;;
+            esac
+            """.formatted(root, EtcdVersion.V3_6.binaries().etcd());
     }
 
     /** Returns a host by its number, from 1. */
@@ -122,9 +124,7 @@ final class EtcdHosts implements AutoCloseable {
                     ETCD_PEER_CLIENT_CERT_AUTH=true
                     """.formatted(
                             name, address, clientPort.number(), peerPort.number(), members, "/etc/ssl/etcd/ssl"));
-            StubScript.program(
-                    path("/bin/systemctl"),
-                    SYSTEMCTL.formatted(root, EtcdVersion.V3_6.binaries().etcd()));
+            StubScript.program(path("/bin/systemctl"), systemctlScript(root));
         }
 
         Path path(String path) {
