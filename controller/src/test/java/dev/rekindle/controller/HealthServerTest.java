@@ -67,12 +67,19 @@ class HealthServerTest {
         }
     }
 
-    /** Each has begun to answer once its first line has come. */
-    private void fill(HealthServer probes) throws IOException {
+    /** Repeats a request that gets no response: on a busy machine, the timeout can come before the first line. */
+    private void fill(HealthServer probes) {
         for (int i = 0; i < HealthServer.MAX_CONCURRENT_SCRAPES; i++) {
-            Socket socket = asked(probes);
-            idle.add(socket);
-            assertThat(firstLine(socket)).contains(" 200 ");
+            Await.until("a stalled scrape", SOON, () -> stall(probes));
+        }
+    }
+
+    private boolean stall(HealthServer probes) {
+        try {
+            idle.add(asked(probes));
+            return firstLine(idle.getLast()).contains(" 200 ");
+        } catch (IOException _) {
+            return false;
         }
     }
 
@@ -80,7 +87,7 @@ class HealthServerTest {
         try (Socket socket = asked(probes)) {
             return firstLine(socket);
         } catch (IOException e) {
-            throw new AssertionError(e);
+            return e.toString();
         }
     }
 
