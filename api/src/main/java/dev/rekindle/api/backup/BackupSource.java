@@ -17,18 +17,22 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The etcd to back up: exactly one of {@code etcdCluster}, {@code statefulSet}, {@code owner} and {@code endpoints}. */
+/** The etcd to back up: exactly one of {@code etcdCluster}, {@code statefulSet}, {@code owner}, {@code endpoints} and {@code controlPlane}. */
 @ApiObject
 @ValidationRule(
         value =
-                "[has(self.etcdCluster), has(self.statefulSet), has(self.owner), has(self.endpoints)].filter(given, given).size() == 1",
-        message = "set exactly one of etcdCluster, statefulSet, owner and endpoints",
+                "[has(self.etcdCluster), has(self.statefulSet), has(self.owner), has(self.endpoints), has(self.controlPlane)].filter(given, given).size() == 1",
+        message = "set exactly one of etcdCluster, statefulSet, owner, endpoints and controlPlane",
         reason = "FieldValueInvalid")
 @ValidationRule(
         value = "!has(self.endpoints) || !has(self.tls) || !self.endpoints.urls.exists(url, url.startsWith('http://'))",
         message = "tls requires https:// URLs, but endpoints.urls contains an http:// URL",
         reason = "FieldValueInvalid",
         fieldPath = ".tls")
+@ValidationRule(
+        value = "!has(self.controlPlane) || !(has(self.tls) || has(self.auth))",
+        message = "the nodes use their own certificates; remove tls and auth",
+        reason = "FieldValueInvalid")
 @SchemaSwap(originalType = EtcdAuth.class, fieldName = "reset")
 public record BackupSource(
         @JsonPropertyDescription("An EtcdCluster of etcd-operator (operator.etcd.io).") @Nullable EtcdClusterSource etcdCluster,
@@ -45,7 +49,22 @@ public record BackupSource(
 
         @JsonPropertyDescription(
                 "A Deployment with one replica, an EtcdCluster of cozystack's operator, or any other object that owns the pods directly.")
-        @Nullable OwnerSource owner) {
+        @Nullable OwnerSource owner,
+
+        @JsonPropertyDescription(
+                "The cluster's own etcd, which its nodes back up to their disks. Only in the namespace rekindle-nodes, with the destination named node.")
+        @Nullable ControlPlaneNodes controlPlane) {
+
+    /** Creates a source without {@code controlPlane}. */
+    public BackupSource(
+            @Nullable EtcdClusterSource etcdCluster,
+            @Nullable StatefulSetSource statefulSet,
+            @Nullable EndpointsSource endpoints,
+            @Nullable EtcdTls tls,
+            @Nullable EtcdAuth auth,
+            @Nullable OwnerSource owner) {
+        this(etcdCluster, statefulSet, endpoints, tls, auth, owner, null);
+    }
 
     /** Creates a source without {@code owner}. */
     public BackupSource(

@@ -67,6 +67,12 @@ import org.jspecify.annotations.Nullable;
         message = "survivor cannot be changed; create another EtcdBackup",
         reason = "FieldValueForbidden",
         fieldPath = ".survivor")
+@ValidationRule(
+        value =
+                "!has(self.source.controlPlane) || (self.destination.name == 'node' && !has(self.copies) && !has(self.survivor))",
+        message =
+                "a backup of the control plane is stored on its node and copied as the schedule says; set destination.name to node, and remove copies and survivor",
+        reason = "FieldValueInvalid")
 public record EtcdBackupSpec(
         @JsonPropertyDescription("The etcd to back up. Cannot be changed.") @Required
         BackupSource source,

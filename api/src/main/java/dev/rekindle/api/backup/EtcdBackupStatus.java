@@ -58,12 +58,58 @@ public record EtcdBackupStatus(
 
         @JsonPropertyDescription("How long each step took.") @Nullable BackupTimings timings,
 
-        @JsonPropertyDescription("Set if discovery created this resource for an existing stored backup.") @Nullable DiscoveredReport discovered) {
+        @JsonPropertyDescription("Set if discovery created this resource for an existing stored backup.") @Nullable DiscoveredReport discovered,
+
+        @JsonPropertyDescription("For the control plane: the node that takes or has the backup.") @Nullable NodeReport node) {
 
     public EtcdBackupStatus {
         conditions = Absent.list(conditions);
         attempts = Absent.list(attempts);
         copies = Absent.list(copies);
         verification = Absent.list(verification, Verification::layer);
+    }
+
+    /** Creates a status without {@code node}. */
+    public EtcdBackupStatus(
+            @Nullable Long observedGeneration,
+            @Nullable BackupPhase phase,
+            @Nullable String message,
+            @Nullable Boolean terminal,
+            List<Condition> conditions,
+            @Nullable String cluster,
+            @Nullable Integer queuePosition,
+            @Nullable Progress progress,
+            @Nullable String displaySize,
+            @Nullable Instant startTime,
+            @Nullable Instant completionTime,
+            List<BackupAttempt> attempts,
+            @Nullable StoredObjectReport object,
+            List<CopyReport> copies,
+            @Nullable SnapshotReport snapshot,
+            @Nullable SourceReport source,
+            List<Verification> verification,
+            @Nullable BackupTimings timings,
+            @Nullable DiscoveredReport discovered) {
+        this(
+                observedGeneration,
+                phase,
+                message,
+                terminal,
+                conditions,
+                cluster,
+                queuePosition,
+                progress,
+                displaySize,
+                startTime,
+                completionTime,
+                attempts,
+                object,
+                copies,
+                snapshot,
+                source,
+                verification,
+                timings,
+                discovered,
+                null);
     }
 }

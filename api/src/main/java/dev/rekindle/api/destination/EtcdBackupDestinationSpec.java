@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
                 "has(self.s3) == has(oldSelf.s3) && has(self.gcs) == has(oldSelf.gcs) && has(self.pvc) == has(oldSelf.pvc)",
         message = "the kind of store cannot be changed, because backups refer to it; create another destination",
         reason = "FieldValueForbidden")
+@ValidationRule(
+        value = "!has(self.controlPlane) || !has(self.pvc)",
+        message = "controlPlane needs s3 or gcs, because a volume is lost with the cluster",
+        reason = "FieldValueInvalid")
 public record EtcdBackupDestinationSpec(
         @JsonPropertyDescription("A bucket in Amazon S3 or an S3-compatible store.") @Nullable S3Destination s3,
 
@@ -60,7 +64,11 @@ public record EtcdBackupDestinationSpec(
 
         @JsonPropertyDescription(
                 "Whether a namespace can use backups that are older than the namespace. Refuse them if namespace names pass between teams; allow them to recover a lost namespace or cluster. If unset, they are allowed with a warning.")
-        @Nullable InheritedBackups inheritedBackups) {
+        @Nullable InheritedBackups inheritedBackups,
+
+        @JsonPropertyDescription(
+                "Lets the control plane's nodes copy their backups to this bucket. With it, every change of the destination needs the verb backup-control-plane.")
+        @Nullable ControlPlaneCopies controlPlane) {
     public EtcdBackupDestinationSpec {
         compression = Absent.or(compression, Compression.NONE);
         probeInterval = Absent.or(probeInterval, "5m");
@@ -79,5 +87,33 @@ public record EtcdBackupDestinationSpec(
             String probeInterval,
             @Nullable Discovery discovery) {
         this(s3, gcs, pvc, namespaces, encryption, signing, compression, jobs, probeInterval, discovery, null);
+    }
+
+    /** Creates a spec without {@code controlPlane}. */
+    public EtcdBackupDestinationSpec(
+            @Nullable S3Destination s3,
+            @Nullable GcsDestination gcs,
+            @Nullable PvcDestination pvc,
+            NamespaceAccess namespaces,
+            @Nullable ClientEncryption encryption,
+            @Nullable ManifestSigning signing,
+            Compression compression,
+            @Nullable JobSettings jobs,
+            String probeInterval,
+            @Nullable Discovery discovery,
+            @Nullable InheritedBackups inheritedBackups) {
+        this(
+                s3,
+                gcs,
+                pvc,
+                namespaces,
+                encryption,
+                signing,
+                compression,
+                jobs,
+                probeInterval,
+                discovery,
+                inheritedBackups,
+                null);
     }
 }

@@ -41,6 +41,11 @@ import org.jspecify.annotations.Nullable;
         message = "copies must not include the backup's own destination; remove destination.name from copies",
         reason = "FieldValueInvalid",
         fieldPath = ".copies")
+@ValidationRule(
+        value = "!has(self.source.controlPlane) || self.destination.name == 'node'",
+        message =
+                "the control plane's backups are stored on its nodes; set destination.name to node, and name a bucket in copies",
+        reason = "FieldValueInvalid")
 public record BackupTemplate(
         @JsonPropertyDescription("Labels of each EtcdBackup. Example: team: a.") @Nullable Map<String, @Size(max = 63) String> labels,
 

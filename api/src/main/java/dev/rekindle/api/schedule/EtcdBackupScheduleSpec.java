@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param startingDeadline parsed by {@link dev.rekindle.api.schema.DurationText}
  */
 @ApiObject
+@ValidationRule(
+        value = "!has(self.copyRetention) || has(self.template.source.controlPlane)",
+        message = "copyRetention is only for source.controlPlane; other copies are deleted with their backup",
+        reason = "FieldValueInvalid")
 public record EtcdBackupScheduleSpec(
         @JsonPropertyDescription(
                 "Cron expression: minute, hour, day of the month, month and day of the week; or @hourly, @daily, @weekly, @monthly or @yearly; or @every 20m, counted from 1970-01-01T00:00:00Z. Example: 0 3 * * *.")
@@ -60,7 +64,11 @@ public record EtcdBackupScheduleSpec(
 
         @JsonPropertyDescription("Number of most recent failed EtcdBackups to keep. Example: 3.")
         @Default("3")
-        @Min(0) @Max(100) Integer failedHistoryLimit) {
+        @Min(0) @Max(100) Integer failedHistoryLimit,
+
+        @JsonPropertyDescription(
+                "For the control plane: which copies to keep of each node, regardless of what its disk has. Defaults to retention.")
+        @Nullable Retention copyRetention) {
 
     public EtcdBackupScheduleSpec {
         timeZone = Absent.or(timeZone, "UTC");
@@ -68,5 +76,29 @@ public record EtcdBackupScheduleSpec(
         immediate = Absent.or(immediate, false);
         concurrency = Absent.or(concurrency, Concurrency.FORBID);
         failedHistoryLimit = Absent.or(failedHistoryLimit, 3);
+    }
+
+    /** Creates a spec without {@code copyRetention}. */
+    public EtcdBackupScheduleSpec(
+            String schedule,
+            String timeZone,
+            Boolean suspend,
+            Boolean immediate,
+            @Nullable String startingDeadline,
+            Concurrency concurrency,
+            BackupTemplate template,
+            @Nullable Retention retention,
+            Integer failedHistoryLimit) {
+        this(
+                schedule,
+                timeZone,
+                suspend,
+                immediate,
+                startingDeadline,
+                concurrency,
+                template,
+                retention,
+                failedHistoryLimit,
+                null);
     }
 }

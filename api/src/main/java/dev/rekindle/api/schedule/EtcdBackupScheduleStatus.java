@@ -58,11 +58,52 @@ public record EtcdBackupScheduleStatus(
 
         @JsonPropertyDescription("The latest missed run.") @Nullable MissedRun lastMissed,
 
-        @JsonPropertyDescription("The latest retention plan and its result.") @Nullable RetentionReport retention) {
+        @JsonPropertyDescription("The latest retention plan and its result.") @Nullable RetentionReport retention,
+
+        @JsonPropertyDescription("For the control plane: each selected node, by name.") @Size(max = 32) List<NodeStanding> nodes) {
 
     public EtcdBackupScheduleStatus {
+        nodes = Absent.list(nodes);
         conditions = Absent.list(conditions);
         active = Absent.list(active);
         copies = Absent.list(copies);
+    }
+
+    /** Creates a status without {@code nodes}. */
+    public EtcdBackupScheduleStatus(
+            @Nullable Long observedGeneration,
+            List<Condition> conditions,
+            @Nullable String message,
+            @Nullable String timetable,
+            @Nullable Instant countsFrom,
+            @Nullable Instant lastScheduleTime,
+            @Nullable Instant nextScheduleTime,
+            @Nullable ScheduledRun lastRun,
+            @Nullable ScheduledRun lastSuccess,
+            @Nullable ScheduledRun lastFailure,
+            List<String> active,
+            @Nullable Integer completed,
+            List<CopyStanding> copies,
+            @Nullable Long missedRuns,
+            @Nullable MissedRun lastMissed,
+            @Nullable RetentionReport retention) {
+        this(
+                observedGeneration,
+                conditions,
+                message,
+                timetable,
+                countsFrom,
+                lastScheduleTime,
+                nextScheduleTime,
+                lastRun,
+                lastSuccess,
+                lastFailure,
+                active,
+                completed,
+                copies,
+                missedRuns,
+                lastMissed,
+                retention,
+                List.of());
     }
 }

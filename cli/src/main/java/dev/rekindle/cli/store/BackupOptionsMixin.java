@@ -15,6 +15,7 @@ import dev.rekindle.cli.snapshot.EtcdOptions;
 import dev.rekindle.cli.snapshot.TimeConverter;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.ToolVersion;
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.recovery.controlplane.ControlPlaneNode;
@@ -118,7 +119,7 @@ public final class BackupOptionsMixin {
                 root,
                 included.stream().map(path -> path.toAbsolutePath().toString()).toList());
         Profile profile = node.profile();
-        StoreUrl own = StoreUrl.of(root.resolve(ControlPlaneNode.DIRECTORY));
+        StoreUrl own = StoreUrl.of(root.resolve(ControlPlaneNames.DIRECTORY));
         StoreUrl url = to == null ? own : StoreArgument.parse(to).resolve("");
         if (url.toString().equals(own.toString())) {
             Path _ = DurableFiles.privateDirectory(Path.of(own.path()));

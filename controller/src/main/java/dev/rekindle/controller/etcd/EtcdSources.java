@@ -9,6 +9,7 @@ import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.member.MemberDiscovery;
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.controller.etcd.EtcdContainer.PodEndpoint;
 import dev.rekindle.controller.kube.EtcdClusters;
 import dev.rekindle.controller.kube.PagedList;
@@ -52,6 +53,9 @@ public final class EtcdSources {
 
     /** Returns the name under which the source's backups are stored. */
     public static String name(BackupSource source) {
+        if (source.controlPlane() != null) {
+            return ControlPlaneNames.ETCD;
+        }
         if (source.etcdCluster() != null) {
             return source.etcdCluster().name();
         }

@@ -24,8 +24,6 @@ import java.util.stream.Stream;
  */
 public record ControlPlaneNode(NodeRoot root, Distribution distribution, List<String> included, boolean isStoreOnNode)
         implements ControlPlaneSource {
-    /** The node's own backups. This is the only store that gets the files without encryption. */
-    public static final String DIRECTORY = "/var/lib/rekindle";
 
     private static final int KEYS_PER_PAGE = 4000;
 

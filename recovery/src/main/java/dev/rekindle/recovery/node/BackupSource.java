@@ -8,6 +8,7 @@ import dev.rekindle.backup.encoding.Decoding;
 import dev.rekindle.backup.lineage.RevisionRegression;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.verify.FilesScan;
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.objectstore.ByteRange;
@@ -15,7 +16,6 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.url.StoreUrl;
-import dev.rekindle.recovery.controlplane.ControlPlaneNode;
 import dev.rekindle.recovery.controlplane.Distribution;
 import dev.rekindle.recovery.controlplane.DurableFiles;
 import dev.rekindle.recovery.controlplane.NodeRoot;
@@ -63,7 +63,7 @@ final class BackupSource implements AutoCloseable {
         KeyFiles keys = request.keys();
         Optional<StoreUrl> recovery =
                 keys.recovery().map(RecoveryFile::location).map(StoreUrl::parse);
-        StoreUrl home = recovery.orElseGet(() -> StoreUrl.of(root.resolve(ControlPlaneNode.DIRECTORY)))
+        StoreUrl home = recovery.orElseGet(() -> StoreUrl.of(root.resolve(ControlPlaneNames.DIRECTORY)))
                 .resolve("");
         StoreUrl url = request.from().map(StoreUrl::parse).orElse(home);
         // The whole location tells of all members, and the recovery file has its endpoint.

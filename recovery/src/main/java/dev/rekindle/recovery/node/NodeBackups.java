@@ -9,6 +9,7 @@ import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.member.MemberDiscovery;
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.file.FileStore;
@@ -63,7 +64,7 @@ record NodeBackups(Session session) {
                     .withDiscovery(MemberDiscovery.NAMED_ONLY)
                     .withControlPlane(Optional.of(ControlPlaneNode.detect(session.root(), List.of())));
             return backUp(
-                    session.root().resolve(ControlPlaneNode.DIRECTORY),
+                    session.root().resolve(ControlPlaneNames.DIRECTORY),
                     etcd.endpoint(),
                     ConnectionOptions.DEFAULTS.withTls(etcd.clientTls()),
                     options,

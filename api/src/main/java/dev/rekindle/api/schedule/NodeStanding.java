@@ -1,0 +1,56 @@
+package dev.rekindle.api.schedule;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.rekindle.api.schema.Absent;
+import dev.rekindle.api.schema.ApiObject;
+import dev.rekindle.api.schema.Sentence;
+import dev.rekindle.api.schema.Timestamp;
+import dev.rekindle.api.schema.Word;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The state of the control plane's schedule on one node, as that node last reported it. */
+@ApiObject
+public record NodeStanding(
+        @JsonPropertyDescription("Name of the node. Example: m1.") @Required @Word
+        String name,
+
+        @JsonPropertyDescription(
+                "When the node last reported, which it does at least every two minutes; absent if it never has. Example: 2026-11-27T03:16:00Z.")
+        @Timestamp
+        @Nullable Instant reportTime,
+
+        @JsonPropertyDescription(
+                "When the node's next backup is due. A past time means that it is running or overdue. Example: 2026-11-27T04:17:00Z.")
+        @Timestamp
+        @Nullable Instant nextScheduleTime,
+
+        @JsonPropertyDescription("The newest backup on the node's disk.") @Nullable ScheduledRun lastSuccess,
+
+        @JsonPropertyDescription("The newest backup that failed on the node.") @Nullable ScheduledRun lastFailure,
+
+        @JsonPropertyDescription("Number of backups on the node's disk. Example: 14.") @Min(0) @Nullable Integer completed,
+
+        @JsonPropertyDescription("Number of attempts that have failed on the node. Example: 2.") @Min(0) @Nullable Long failures,
+
+        @JsonPropertyDescription("Number of runs that the node has missed, for example while it was off. Example: 2.")
+        @Min(0) @Nullable Long missedRuns,
+
+        @JsonPropertyDescription("Free space in the node's backup directory. Example: 53687091200.") @Min(0) @Nullable Long freeBytes,
+
+        @JsonPropertyDescription("State of the node's copies in each destination of spec.template.copies.")
+        @Size(max = 4) List<CopyStanding> copies,
+
+        @JsonPropertyDescription(
+                "Why the node's backups fail or are overdue; absent if they work. Example: the node has not reported since 2026-11-27T03:16:00Z.")
+        @Sentence
+        @Nullable String problem) {
+
+    public NodeStanding {
+        copies = Absent.list(copies);
+    }
+}
