@@ -1,7 +1,7 @@
 # The registry that has the images, such as registry.example.com/mirror. Leave it empty if they are loaded on the nodes. The digests are fixed.
 registry: ""
 
-# A Secret in rekindle-system to pull the images with. The init container of a restore is pulled with the secrets of etcd's pods.
+# A Secret in rekindle-system, and for controlPlane in rekindle-nodes, to pull the images with. The init container of a restore is pulled with the secrets of etcd's pods.
 pullSecret: ""
 
 # Pins the controller's pod to the security context constraint restricted-v2.
@@ -36,3 +36,11 @@ protection:
   volume:
     size: ""
     storageClassName: ""
+
+controlPlane:
+  # Backs up the cluster's own etcd hourly to the disks of its nodes, and needs no StorageClass. A pod on each runs as root and mounts the node's /.
+  enabled: false
+  # The key of the label that those nodes have. By default node-role.kubernetes.io/control-plane; …/etcd on k3s and RKE2; …/master with openshift.
+  nodeLabel: ""
+  # Fields of the EtcdBackupSchedule's spec. Each replaces the existing or default one as a whole, for example: {retention: {keepLast: 48}}
+  schedule: {}

@@ -29,6 +29,9 @@ replacements:
     fieldPaths:
     - spec.template.spec.containers.0.image
     - spec.template.spec.containers.0.env.[name=REKINDLE_IMAGE].value
+  - select: {kind: DaemonSet, name: rekindle-keep, labelSelector: app.kubernetes.io/component=control-plane}
+    fieldPaths:
+    - spec.template.spec.containers.[name=agent].image
 - source: {kind: ConfigMap, name: rekindle-policy-values, fieldPath: data.localize}
   targets:
   - select: {kind: Deployment, name: rekindle-controller}

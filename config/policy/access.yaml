@@ -12,6 +12,10 @@ spec:
       apiVersions: ["*"]
       operations: [CREATE]
       resources: [etcdbackups]
+  matchConditions:
+  # control-plane.yaml decides on those.
+  - name: not-the-control-plane
+    expression: "!has(object.spec.source.controlPlane)"
   variables:
   - name: source
     expression: object.spec.source
@@ -78,6 +82,10 @@ spec:
       apiVersions: ["*"]
       operations: [CREATE]
       resources: [etcdrestores]
+  matchConditions:
+  # control-plane.yaml decides on those.
+  - name: not-the-control-plane
+    expression: "!has(object.spec.target.controlPlane)"
   variables:
   - name: target
     expression: object.spec.target
@@ -259,6 +267,9 @@ spec:
       operations: [CREATE]
       resources: [etcdrestores]
   matchConditions:
+  # control-plane.yaml decides on those.
+  - name: not-the-control-plane
+    expression: "!has(object.spec.target.controlPlane)"
   - name: replaces-data-and-does-not-choose
     expression: object.spec.?existingData.orValue('') == 'Archive' && !object.spec.?dryRun.orValue(false) && !has(object.spec.backupBefore)
   - name: author-may-back-up

@@ -286,6 +286,9 @@ spec:
         && 'system:serviceaccount:' + dyn(subject)[?'namespace'].orValue('') + ':' + subject.name == request.userInfo.username)
     message: Rekindle's controller binds a role only to itself
     reason: Forbidden
+  - expression: request.namespace != 'rekindle-nodes'
+    message: Rekindle's controller gets no rights in rekindle-nodes, whose pods reach the control plane's keys
+    reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -33,10 +33,15 @@ spec:
   # Set by kustomization.yaml.
   - name: controller
     expression: "'system:serviceaccount:unset:unset'"
+  # Only the nodes' agents know the state of the control plane's backups and schedule.
+  - name: writer
+    expression: >-
+      request.?subResource.orValue('') == 'status' && dyn(oldObject.spec).?template.orValue(dyn(oldObject.spec)).?source.?controlPlane.hasValue()
+      ? 'system:serviceaccount:rekindle-nodes:rekindle-node' : variables.controller
   validations:
-  - expression: request.userInfo.username == variables.controller
+  - expression: request.userInfo.username == variables.writer
     messageExpression: >-
-      'only Rekindle (' + variables.controller + ') writes ' + request.resource.resource
+      'only Rekindle (' + variables.writer + ') writes ' + request.resource.resource
       + (request.?subResource.orValue('') == '' ? '' : '/' + request.subResource) + '; you are ' + request.userInfo.username
     reason: Forbidden
 ---

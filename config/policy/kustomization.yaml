@@ -9,6 +9,7 @@ resources:
 - controller-limits.yaml
 - access.yaml
 - schedule-access.yaml
+- control-plane.yaml
 - retention-warning.yaml
 - bootstrap-guard.yaml
 components:

@@ -15,6 +15,9 @@ spec:
   matchConditions:
   - name: the-spec-changes
     expression: oldObject == null || object.spec != oldObject.spec
+  # control-plane.yaml decides on those.
+  - name: not-the-control-plane
+    expression: "!has(object.spec.template.source.controlPlane)"
   variables:
   - name: source
     expression: object.spec.template.source
@@ -99,12 +102,17 @@ spec:
   # Set by kustomization.yaml.
   - name: controller
     expression: "'system:serviceaccount:unset:unset'"
+  # The nodes' agents create the control plane's backups.
+  - name: writer
+    expression: >-
+      has(object.spec.source.controlPlane)
+      ? 'system:serviceaccount:rekindle-nodes:rekindle-node' : variables.controller
   validations:
-  - expression: request.userInfo.username == variables.controller
+  - expression: request.userInfo.username == variables.writer
     messageExpression: >-
       'labels and annotations that say which EtcdBackupSchedule has made a backup, or that it was discovered (rekindle.dev/schedule, rekindle.dev/schedule-uid, '
       + 'rekindle.dev/scheduled-time, rekindle.dev/taken-before, rekindle.dev/retention-removes, rekindle.dev/discovered, rekindle.dev/discovered-key, rekindle.dev/discovered-writer) are set by Rekindle ('
-      + variables.controller + ') alone: leave them out, and those of discovery as they are'
+      + variables.writer + ') alone: leave them out, and those of discovery as they are'
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

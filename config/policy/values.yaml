@@ -6,9 +6,9 @@ metadata:
   annotations:
     config.kubernetes.io/local-config: "true"
 data:
-  # The controller, its Jobs, and the pods that serve volumes.
+  # The controller, its Jobs, the nodes' agents, and the pods that serve volumes.
   controller-image: rekindle/controller:0.3.0-SNAPSHOT
-  # The command line, for config/static-pods.
+  # The command line, for config/control-plane and config/static-pods.
   cli-image: rekindle/cli:0.3.0-SNAPSHOT
   # The web console, for config/console.
   console-image: rekindle/console:0.3.0-SNAPSHOT

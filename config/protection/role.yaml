@@ -4,8 +4,8 @@ metadata:
   name: rekindle-protection
   annotations:
     kubernetes.io/description: >-
-      Lets the controller find etcds and bind rekindle-enabled-namespace to itself in any namespace, kube-system too. So whoever has its
-      account can read every Secret of the cluster by name, and use the credentials in it.
+      Lets the controller find etcds and bind rekindle-enabled-namespace to itself in any namespace but rekindle-nodes, kube-system too. So whoever has its
+      account can read every Secret there by name, and use the credentials in it.
 rules:
 # To find etcds.
 - apiGroups: [apps]
@@ -51,7 +51,7 @@ metadata:
     kubernetes.io/description: >-
       Lets the controller see the static pods of the control plane.
 rules:
-# To say that the cluster's own etcd needs config/static-pods.
+# To say that the cluster's own etcd needs config/control-plane.
 - apiGroups: [""]
   resources: [pods]
   verbs: [list]

@@ -155,6 +155,20 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  name: rekindle-control-plane-backup
+  annotations:
+    kubernetes.io/description: >-
+      Adds the control plane to a backup role in rekindle-nodes, and to a destination role. With both, its holder can have the cluster's keys
+      sent to any bucket. Bind it cluster-wide, to cluster administrators.
+rules:
+# To request and delete its backups, change its schedule, and offer a destination for it.
+- apiGroups: [rekindle.dev]
+  resources: [controlplanes]
+  verbs: [backup-control-plane]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
   name: rekindle-backup
   annotations:
     kubernetes.io/description: >-

@@ -3,6 +3,16 @@
 {{- .files.Get (print "rendered/" .name) | required "this is the chart's source, which lacks the manifests; install rekindle-VERSION.tgz of a release" -}}
 {{- end -}}
 
+{{/* Prints a YAML document as JSON, with the registry before each image. Takes a list: the document, then the values. */}}
+{{- define "rekindle.relocated" -}}
+{{- $json := print (first .) "\n" | fromYaml | toJson -}}
+{{- with trimSuffix "/" (last .).registry -}}
+  {{- /* Images are also in environment variables and in the policies' expressions. The schema keeps quotes out of the registry. */ -}}
+  {{- $json = regexReplaceAll `(["'])(rekindle/[a-z]+:)` $json (print "${1}" . "/${2}") -}}
+{{- end -}}
+{{- $json -}}
+{{- end -}}
+
 {{/* Adds annotations. Takes a list: the object, then the annotations. */}}
 {{- define "rekindle.annotate" -}}
 {{- $_ := mergeOverwrite (first .).metadata (dict "annotations" (last .)) -}}

@@ -5,11 +5,7 @@
 
 {{- $foreignNamespace := eq (include "rekindle.foreignNamespace" .) "true" -}}
 {{- range include "rekindle.rendered" (dict "files" .Files "name" "install.yaml") | splitList "\n---\n" -}}
-  {{- $object := print . "\n" | fromYaml -}}
-  {{- with trimSuffix "/" $.Values.registry -}}
-    {{- /* Images are also in environment variables and in the policies' expressions. The schema keeps quotes out of the registry. */ -}}
-    {{- $object = regexReplaceAll `(["'])(rekindle/[a-z]+:)` (toJson $object) (print "${1}" . "/${2}") | fromJson -}}
-  {{- end -}}
+  {{- $object := include "rekindle.relocated" (list . $.Values) | fromJson -}}
   {{- $wanted := true -}}
   {{- if hasPrefix "MutatingAdmissionPolicy" $object.kind -}}
     {{- $wanted = eq (include "rekindle.mutates" $) "true" -}}

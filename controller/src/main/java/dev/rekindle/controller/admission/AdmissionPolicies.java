@@ -39,6 +39,7 @@ public final class AdmissionPolicies {
     private static final List<Shipped> SHIPPED = Stream.of(
                     "policy/access",
                     "policy/schedule-access",
+                    "policy/control-plane",
                     "policy/controller-only",
                     "policy/controller-limits",
                     "policy/restore-gate",
