@@ -93,6 +93,7 @@ final class Statuses {
                 undo: {possible: false, message: the archives were deleted, requestTime: "2026-11-27T04:00:00Z", refusalTime: "2026-11-27T04:00:00Z"}
                 archiveDeletionTime: "2026-11-28T09:00:00Z"
                 stepStartTime: "2026-11-28T09:00:00Z"
+                startResourceVersion: "81204"
                 archives:
                 - {pod: prod-0, path: /var/lib/etcd/.rekindle/archive-7f3k2m9q-prod, bytes: 149000000, state: Failed, message: etcd has no quorum}
                 - {pod: prod-0, path: /var/lib/wal/.rekindle/archive-7f3k2m9q-prod, state: Kept}

@@ -91,13 +91,75 @@ public record EtcdRestoreStatus(
 
         @JsonPropertyDescription("The owners and clients that this restore stops, in that order.") @Size(max = 32) List<StopReport> stopped,
 
-        @JsonPropertyDescription("Set while the restore waits for kubectl rekindle to create pods.") @Nullable PodRequest podRequest) {
+        @JsonPropertyDescription("Set while the restore waits for kubectl rekindle to create pods.") @Nullable PodRequest podRequest,
+
+        @JsonPropertyDescription(
+                "This object's resourceVersion when its unfinished work began. Reveals a later restore of the control plane. Example: 81204.")
+        @Size(max = 128) @Nullable String startResourceVersion) {
 
     public EtcdRestoreStatus {
         conditions = Absent.list(conditions);
         members = Absent.list(members);
         archives = Absent.list(archives);
         stopped = Absent.list(stopped);
+    }
+
+    /** Creates a status without {@code startResourceVersion}. */
+    public EtcdRestoreStatus(
+            @Nullable Long observedGeneration,
+            @Nullable RestorePhase phase,
+            @Nullable String message,
+            @Nullable Boolean terminal,
+            List<Condition> conditions,
+            @Nullable String target,
+            @Nullable String source,
+            @Nullable Integer queuePosition,
+            @Nullable PreflightReport preflight,
+            @Nullable StoredObjectReport object,
+            @Nullable SnapshotReport snapshot,
+            @Nullable String token,
+            @Nullable Integer attempts,
+            @Nullable Progress progress,
+            List<RestoredMember> members,
+            @Nullable Instant startTime,
+            @Nullable Instant completionTime,
+            @Nullable RestoreTimings timings,
+            @Nullable AftermathReport aftermath,
+            @Nullable UndoReport undo,
+            List<ArchiveReport> archives,
+            @Nullable Instant archiveDeletionTime,
+            @Nullable Instant stepStartTime,
+            @Nullable BackupBeforeReport backupBefore,
+            List<StopReport> stopped,
+            @Nullable PodRequest podRequest) {
+        this(
+                observedGeneration,
+                phase,
+                message,
+                terminal,
+                conditions,
+                target,
+                source,
+                queuePosition,
+                preflight,
+                object,
+                snapshot,
+                token,
+                attempts,
+                progress,
+                members,
+                startTime,
+                completionTime,
+                timings,
+                aftermath,
+                undo,
+                archives,
+                archiveDeletionTime,
+                stepStartTime,
+                backupBefore,
+                stopped,
+                podRequest,
+                null);
     }
 
     /** Creates a status without {@code backupBefore}, {@code stopped} and {@code podRequest}. */

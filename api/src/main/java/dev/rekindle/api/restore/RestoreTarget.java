@@ -16,10 +16,11 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The etcd to restore into: exactly one of {@code etcdCluster}, {@code statefulSet} and {@code owner}. */
+/** The etcd to restore into: exactly one of {@code etcdCluster}, {@code statefulSet}, {@code owner} and {@code controlPlane}. */
 @ApiObject
 @ValidationRule(
-        value = "[has(self.etcdCluster), has(self.statefulSet), has(self.owner)].filter(given, given).size() == 1",
+        value =
+                "[has(self.etcdCluster), has(self.statefulSet), has(self.owner), has(self.controlPlane)].filter(given, given).size() == 1",
         message = "set exactly one of etcdCluster, statefulSet and owner",
         reason = "FieldValueInvalid")
 @ValidationRule(
@@ -55,10 +56,26 @@ public record RestoreTarget(
                 "Credentials for the restored etcd, if authentication is enabled in the snapshot. Defaults to the root password of the pods.")
         @Nullable EtcdAuth auth,
 
-        @JsonPropertyDescription("etcd's settings that its pods do not show. Only for statefulSet and owner.") @Nullable StatedSettings settings) {
+        @JsonPropertyDescription("etcd's settings that its pods do not show. Only for statefulSet and owner.") @Nullable StatedSettings settings,
+
+        @JsonPropertyDescription(
+                "The cluster's own etcd. Always refused, because the API server stops with it: run rekindle node restore on its nodes.")
+        @Nullable ControlPlaneTarget controlPlane) {
 
     public RestoreTarget {
         roles = Absent.list(roles);
+    }
+
+    /** Creates a target without {@code controlPlane}. */
+    public RestoreTarget(
+            @Nullable EtcdClusterTarget etcdCluster,
+            @Nullable StatefulSetTarget statefulSet,
+            @Nullable OwnerTarget owner,
+            List<PodRole> roles,
+            @Nullable EtcdTls tls,
+            @Nullable EtcdAuth auth,
+            @Nullable StatedSettings settings) {
+        this(etcdCluster, statefulSet, owner, roles, tls, auth, settings, null);
     }
 
     /** Creates a target without {@code settings}. */
@@ -102,6 +119,10 @@ public record RestoreTarget(
             this(name, mode, template, null);
         }
     }
+
+    /** The cluster's own etcd. */
+    @ApiObject
+    public record ControlPlaneTarget() {}
 
     /** A StatefulSet that runs etcd. */
     @ApiObject

@@ -25,8 +25,24 @@ class CrdCompatibilityTest {
                     "!has(self.owner) || has(self.roles) || self.owner.kind == 'Deployment' || self.owner.apiVersion.startsWith('etcd-operator.cozystack.io/')",
                     "two owners need no roles"),
             Map.entry(
-                    "[has(self.etcdCluster), has(self.statefulSet), has(self.owner), has(self.endpoints)].filter(given, given).size() == 1",
-                    "owner is a fourth choice"),
+                    "[has(self.etcdCluster), has(self.statefulSet), has(self.owner), has(self.endpoints), has(self.controlPlane)].filter(given, given).size() == 1",
+                    "owner and controlPlane are further choices"),
+            Map.entry(
+                    "[has(self.etcdCluster), has(self.statefulSet), has(self.owner), has(self.controlPlane)].filter(given, given).size() == 1",
+                    "controlPlane is a fourth choice"),
+            Map.entry(
+                    "!has(self.controlPlane) || !(has(self.tls) || has(self.auth))",
+                    "controlPlane is new: no released object has it"),
+            Map.entry(
+                    "!has(self.source.controlPlane) || (self.destination.name == 'node' && !has(self.copies) && !has(self.survivor))",
+                    "controlPlane is new: no released object has it"),
+            Map.entry("!has(self.controlPlane) || !has(self.pvc)", "controlPlane is new: no released object has it"),
+            Map.entry(
+                    "!has(self.source.controlPlane) || self.destination.name == 'node'",
+                    "controlPlane is new: no released object has it"),
+            Map.entry(
+                    "!has(self.copyRetention) || has(self.template.source.controlPlane)",
+                    "copyRetention is new: no released object has it"),
             Map.entry(
                     "!has(self.backupBefore) || (has(oldSelf.backupBefore) && self.backupBefore == oldSelf.backupBefore)",
                     "backupBefore is new: no released object has it"),
