@@ -11,6 +11,9 @@ public final class MetadataKeys {
     /** On a backup: the schedule that created it. */
     public static final String SCHEDULE_LABEL = "rekindle.dev/schedule";
 
+    /** On a backup: the UID of its schedule, which distinguishes that from an earlier one with the same name. */
+    public static final String SCHEDULE_UID_LABEL = "rekindle.dev/schedule-uid";
+
     /** On a backup that retention is deleting: its earlier deletion policy. */
     public static final String REMOVING_ANNOTATION = "rekindle.dev/retention-removes";
 

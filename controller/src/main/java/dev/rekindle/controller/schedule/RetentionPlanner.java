@@ -53,7 +53,7 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
             Retention retention,
             Optional<PreviousRetentionPass> last)
             throws ProblemException, IOException {
-        RetentionPolicy policy = policy(schedule.getSpec(), retention);
+        RetentionPolicy policy = SpecRetention.policy(schedule.getSpec(), retention);
         Optional<PreviousRetentionPass> same = last.filter(PreviousRetentionPass::matchesSpec);
         Set<String> removable = same.map(pass -> pass.deletable(own)).orElse(Set.of());
         Instant planned = same.map(pass -> pass.report().plannedTime()).orElse(Instant.EPOCH);
@@ -177,40 +177,5 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
 
     private static String directory(String key) {
         return key.substring(0, key.lastIndexOf('/') + 1);
-    }
-
-    /** Uses the schedule's time zone for days. Falls back to UTC, so that an unknown zone does not block retention. */
-    private static RetentionPolicy policy(EtcdBackupScheduleSpec spec, Retention retention) {
-        RetentionPolicy.Guards defaults = RetentionPolicy.Guards.DEFAULTS;
-        return new RetentionPolicy(
-                new RetentionPolicy.Keep(
-                        count(retention.keepLast()),
-                        count(retention.keepHourly()),
-                        count(retention.keepDaily()),
-                        count(retention.keepWeekly()),
-                        count(retention.keepMonthly()),
-                        zone(spec.timeZone())),
-                new RetentionPolicy.Limits(
-                        Optional.ofNullable(retention.maxAge()).map(DurationText::parse),
-                        retention.maxTotalSize() == null
-                                ? OptionalLong.empty()
-                                : OptionalLong.of(SizeText.parse(retention.maxTotalSize()))),
-                new RetentionPolicy.Guards(
-                        retention.minVerified(),
-                        DurationText.parse(retention.minAge()),
-                        defaults.clockSkewLimit(),
-                        defaults.maxDeletesPerRun()));
-    }
-
-    private static int count(@Nullable Integer given) {
-        return given == null ? 0 : given;
-    }
-
-    private static ZoneId zone(String name) {
-        try {
-            return ZoneId.of(name);
-        } catch (DateTimeException e) {
-            return ZoneOffset.UTC;
-        }
     }
 }

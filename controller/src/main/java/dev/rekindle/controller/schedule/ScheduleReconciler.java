@@ -98,7 +98,9 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
     Optional<Duration> reconcileOnce(String namespace, String name) {
         Optional<EtcdBackupSchedule> live = resources
                 .live(namespace, name)
-                .filter(schedule -> schedule.getMetadata().getDeletionTimestamp() == null);
+                .filter(schedule -> schedule.getMetadata().getDeletionTimestamp() == null)
+                // The nodes run the control plane's schedule and write its status.
+                .filter(schedule -> schedule.getSpec().template().source().controlPlane() == null);
         if (live.isEmpty()) {
             return Optional.empty();
         }

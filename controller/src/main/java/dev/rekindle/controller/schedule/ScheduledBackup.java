@@ -179,9 +179,6 @@ record ScheduledBackup(
      */
     static final class ScheduleLabels {
 
-        /** Label: UID of the schedule, which distinguishes it from an earlier one with the same name. */
-        static final String SCHEDULE_UID = "rekindle.dev/schedule-uid";
-
         /** Annotation: the scheduled time, in UTC. */
         static final String TIME = "rekindle.dev/scheduled-time";
 
@@ -202,7 +199,7 @@ record ScheduledBackup(
         }
 
         static Map<String, String> labels(ScheduleId schedule) {
-            return Map.of(MetadataKeys.SCHEDULE_LABEL, schedule.name(), SCHEDULE_UID, schedule.uid());
+            return Map.of(MetadataKeys.SCHEDULE_LABEL, schedule.name(), MetadataKeys.SCHEDULE_UID_LABEL, schedule.uid());
         }
 
         /** Returns whether this schedule created the backup. */
@@ -210,7 +207,7 @@ record ScheduledBackup(
             Map<String, String> labels =
                     Optional.ofNullable(backup.getMetadata().getLabels()).orElse(Map.of());
             return schedule.name().equals(labels.get(MetadataKeys.SCHEDULE_LABEL))
-                    && schedule.uid().equals(labels.get(SCHEDULE_UID));
+                    && schedule.uid().equals(labels.get(MetadataKeys.SCHEDULE_UID_LABEL));
         }
 
         /** Returns the name of the schedule that created the backup, if any. */
@@ -221,7 +218,7 @@ record ScheduledBackup(
 
         /** Returns the UID of the schedule that created the backup, if any. */
         static Optional<String> uid(EtcdBackup backup) {
-            return Optional.ofNullable(backup.getMetadata().getLabels()).map(labels -> labels.get(SCHEDULE_UID));
+            return Optional.ofNullable(backup.getMetadata().getLabels()).map(labels -> labels.get(MetadataKeys.SCHEDULE_UID_LABEL));
         }
 
         /** Returns an upper bound for the real time of a backup that was taken while the clock was ahead. */

@@ -23,7 +23,7 @@ public final class SpecTimetable {
      *
      * @throws ProblemException {@code ScheduleInvalid} if either is invalid or the expression never matches
      */
-    static Timetable of(String schedule, String timeZone) throws ProblemException {
+    public static Timetable of(String schedule, String timeZone) throws ProblemException {
         try {
             return Timetable.of(schedule, ZoneId.of(timeZone));
         } catch (DateTimeException e) {
