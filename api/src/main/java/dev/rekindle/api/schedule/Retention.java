@@ -65,7 +65,7 @@ public record Retention(
         @Min(1) @Max(1000) Integer minVerified,
 
         @JsonPropertyDescription(
-                "Younger backups are never deleted, regardless of the rules. By default, every backup is kept for 24h. From 0s to 8760h. Example: 0s.")
+                "Younger backups are never deleted, regardless of the rules, except by makesRoom. By default, every backup is kept for 24h. From 0s to 8760h. Example: 0s.")
         @Default("24h")
         @Size(min = 2, max = 32) @ValidationRule(
                 value =
@@ -76,11 +76,30 @@ public record Retention(
 
         @JsonPropertyDescription("Only reports the plan in status.retention, and deletes nothing. Example: true.")
         @Default("false")
-        Boolean dryRun) {
+        Boolean dryRun,
+
+        @JsonPropertyDescription(
+                "If a volume or a node's disk lacks room for the next backup, deletes the oldest backups despite rules, limits and minAge, provided that this frees enough. minVerified still applies. Defaults to true for the control plane, otherwise to false. Example: true.")
+        @Nullable Boolean makesRoom) {
 
     public Retention {
         minVerified = Absent.or(minVerified, 1);
         minAge = Absent.or(minAge, "24h");
         dryRun = Absent.or(dryRun, false);
+    }
+
+    /** Creates a retention without {@code makesRoom}. */
+    public Retention(
+            @Nullable Integer keepLast,
+            @Nullable Integer keepHourly,
+            @Nullable Integer keepDaily,
+            @Nullable Integer keepWeekly,
+            @Nullable Integer keepMonthly,
+            @Nullable String maxAge,
+            @Nullable String maxTotalSize,
+            Integer minVerified,
+            String minAge,
+            Boolean dryRun) {
+        this(keepLast, keepHourly, keepDaily, keepWeekly, keepMonthly, maxAge, maxTotalSize, minVerified, minAge, dryRun, null);
     }
 }

@@ -1,5 +1,7 @@
 package dev.rekindle.backup.retention;
 
+import dev.rekindle.objectstore.ObjectKey;
+import java.util.Set;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.lineage.RestoredClusters;
 import dev.rekindle.backup.retention.DirectoryPlan.Verdict;
@@ -23,7 +25,7 @@ import java.util.stream.Collectors;
  *
  * <ul>
  *   <li>the newest verified backup of a directory, or the last one before a revision regression;
- *   <li>anything younger than {@code minAge} by any of its timestamps;
+ *   <li>anything younger than {@code minAge} by any of its timestamps, except {@link #forRoom} with {@code makesRoom};
  *   <li>anything without a readable, matching manifest;
  *   <li>anything while the directory's newest backup is unverified, or while clocks differ;
  *   <li>the last backup before each switch, if two clusters alternate;
@@ -108,6 +110,34 @@ public record RetentionPlan(
                 removals.candidates(),
                 requiredBackups,
                 List.copyOf(notes));
+    }
+
+    /**
+     * Plans to free {@code missingBytes} in one pass, oldest backup first, and deletes no more than that takes. Backups
+     * that the policy would delete go first. With {@code makesRoom}, those that only {@code minAge} holds follow, and
+     * then the kept ones, but only if that frees enough. A note says if it does not.
+     */
+    public static RetentionPlan forRoom(
+            RetentionPolicy policy, Collection<CatalogueEntry> entries, Instant now, long missingBytes) {
+        return forRoom(policy, entries, now, missingBytes, Optional.empty(), RestoredClusters.NONE_KNOWN, Set.of());
+    }
+
+    /**
+     * Plans to free {@code missingBytes}, with what the controller knows.
+     *
+     * @param needed backups that must stay, and so free nothing
+     */
+    public static RetentionPlan forRoom(
+            RetentionPolicy policy,
+            Collection<CatalogueEntry> entries,
+            Instant now,
+            long missingBytes,
+            Optional<Duration> storeClockSkew,
+            RestoredClusters restored,
+            Set<ObjectKey> needed) {
+        var markOnly = new DeletionConfirmation.TwoPasses(Candidates.NONE);
+        return RoomPlan.of(
+                policy, rules -> of(rules, entries, now, storeClockSkew, markOnly, restored), missingBytes, needed);
     }
 
     /** Returns the deletions of this run, oldest first. */

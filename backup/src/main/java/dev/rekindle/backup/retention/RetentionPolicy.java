@@ -13,8 +13,10 @@ import java.util.OptionalLong;
  * <p>A backup is kept if <em>any</em> {@link Keep} rule keeps it, or if it is within <em>all</em> configured {@link
  * Limits}. Limits therefore never override a rule. With only rules, all other backups are deleted. With neither rules
  * nor limits, everything is kept. {@link Guards} apply last and only keep more.
+ *
+ * @param makesRoom whether rules, limits and {@code minAge} give way in {@link RetentionPlan#forRoom}
  */
-public record RetentionPolicy(Keep keep, Limits limits, Guards guards) {
+public record RetentionPolicy(Keep keep, Limits limits, Guards guards, boolean makesRoom) {
 
     /** Keeps everything. */
     public static final RetentionPolicy EVERYTHING = new RetentionPolicy(Keep.NONE, Limits.NONE, Guards.DEFAULTS);
@@ -100,19 +102,29 @@ public record RetentionPolicy(Keep keep, Limits limits, Guards guards) {
         }
     }
 
+    /** Creates a policy whose kept backups never give way. */
+    public RetentionPolicy(Keep keep, Limits limits, Guards guards) {
+        this(keep, limits, guards, false);
+    }
+
     /** Returns a copy with these rules. */
     public RetentionPolicy with(Keep rules) {
-        return new RetentionPolicy(rules, limits, guards);
+        return new RetentionPolicy(rules, limits, guards, makesRoom);
     }
 
     /** Returns a copy with these limits. */
     public RetentionPolicy with(Limits bounds) {
-        return new RetentionPolicy(keep, bounds, guards);
+        return new RetentionPolicy(keep, bounds, guards, makesRoom);
     }
 
     /** Returns a copy with these guards. */
     public RetentionPolicy with(Guards safeguards) {
-        return new RetentionPolicy(keep, limits, safeguards);
+        return new RetentionPolicy(keep, limits, safeguards, makesRoom);
+    }
+
+    /** Returns a copy whose kept backups do, or do not, give way to a new one. */
+    public RetentionPolicy makesRoom(boolean enabled) {
+        return new RetentionPolicy(keep, limits, guards, enabled);
     }
 
     /** Returns whether it has neither rules nor limits. */

@@ -1,5 +1,6 @@
 package dev.rekindle.controller.schedule;
 
+import java.util.Objects;
 import java.time.DateTimeException;
 import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
@@ -36,7 +37,9 @@ public final class SpecRetention {
                         retention.minVerified(),
                         DurationText.parse(retention.minAge()),
                         defaults.clockSkewLimit(),
-                        defaults.maxDeletesPerRun()));
+                        defaults.maxDeletesPerRun()),
+                Objects.requireNonNullElse(
+                        retention.makesRoom(), spec.template().source().controlPlane() != null));
     }
 
     private static int count(@Nullable Integer given) {
