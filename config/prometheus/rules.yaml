@@ -285,3 +285,67 @@ spec:
           The DaemonSet rekindle-keep in {{ $labels.namespace }} has no pod that runs. No node has the label that it selects, or its
           pods do not find the certificates: RKE2 and k3s each have an overlay of their own.
         runbook: docs/how-to/alerts.md#etcdnodebackupnotrunning
+    - alert: EtcdNodeBackupSilent
+      expr: >-
+        time() - max by (namespace, schedule, cluster, node) (etcd_backup_node_last_report_timestamp_seconds) > 300
+      for: 10m
+      labels:
+        severity: warning
+      annotations:
+        summary: "The node {{ $labels.node }} does not report its backups"
+        description: >-
+          Node {{ $labels.node }} has not reported for fifteen minutes, so the state of its backups is unknown. Check the node, and the container
+          agent of its rekindle-keep pod.
+        runbook: docs/how-to/alerts.md#etcdnodebackupsilent
+    - alert: EtcdNodeBackupFailing
+      expr: >-
+        max by (namespace, schedule, cluster, node) (etcd_backup_node_problem) == 1 and time() - max by (namespace, schedule, cluster, node)
+        (etcd_backup_node_last_report_timestamp_seconds) <= 300 and on (namespace, schedule, cluster) etcd_backup_schedule_enabled == 1
+      for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: "Backups on the node {{ $labels.node }} fail"
+        description: >-
+          Backups on node {{ $labels.node }} have failed or been overdue for fifteen minutes. Read its problem in status.nodes of the
+          EtcdBackupSchedule control-plane.
+        runbook: docs/how-to/alerts.md#etcdnodebackupfailing
+    - alert: EtcdNodeBackupTooOld
+      expr: >-
+        time() - max by (namespace, schedule, cluster, node) (etcd_backup_node_last_success_timestamp_seconds) > on (namespace, schedule, cluster)
+        group_left () (2 * max by (namespace, schedule, cluster) (etcd_backup_schedule_interval_seconds)) and on (namespace, schedule, cluster)
+        etcd_backup_schedule_enabled == 1
+      for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: "The newest backup on the node {{ $labels.node }} is too old"
+        description: >-
+          Node {{ $labels.node }} has completed no backup for more than two intervals. Read status.nodes of the EtcdBackupSchedule control-plane.
+        runbook: docs/how-to/alerts.md#etcdnodebackuptooold
+    - alert: EtcdNodeBackupCopyTooOld
+      expr: >-
+        time() - max by (namespace, schedule, cluster, node, destination) (etcd_backup_node_last_copied_timestamp_seconds) > on (namespace, schedule,
+        cluster) group_left () (3600 + 2 * max by (namespace, schedule, cluster) (etcd_backup_schedule_interval_seconds)) and on (namespace, schedule,
+        cluster) etcd_backup_schedule_enabled == 1
+      for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: "The newest copy of {{ $labels.node }} in {{ $labels.destination }} is too old"
+        description: >-
+          The newest copy from node {{ $labels.node }} is older than two intervals and an hour. Read its copies in status.nodes of the
+          EtcdBackupSchedule control-plane.
+        runbook: docs/how-to/alerts.md#etcdnodebackupcopytooold
+    - alert: EtcdNodeBackupCertificatesExpiring
+      expr: >-
+        max by (namespace, schedule, cluster, node) (etcd_backup_node_certificate_expiry_timestamp_seconds) - time() < 30 * 86400
+      for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: "Certificates in the newest backup of {{ $labels.node }} are about to expire"
+        description: >-
+          A certificate in the newest backup of node {{ $labels.node }} expires within 30 days, or has expired. Renew the certificates on the node,
+          then take a backup.
+        runbook: docs/how-to/alerts.md#etcdnodebackupcertificatesexpiring

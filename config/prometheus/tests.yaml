@@ -520,3 +520,136 @@ tests:
   - expr: ALERTS{alertname="EtcdBackupNamespaceDominates", alertstate="firing"}
     eval_time: 35m
     exp_samples: []
+- name: EtcdNodeBackupSilent fires for that node alone
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_node_last_report_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1"}', values: '0x200'}
+  - {series: 'etcd_backup_node_last_report_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m2"}', values: '0+60x200'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdNodeBackupSilent", alertstate="firing"}
+    eval_time: 17m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="EtcdNodeBackupSilent", alertstate="firing", severity="warning", namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1"}', value: 1}
+- name: EtcdNodeBackupSilent is quiet during a reboot
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_node_last_report_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1"}', values: '0x200'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdNodeBackupSilent", alertstate="firing"}
+    eval_time: 14m
+    exp_samples: []
+- name: EtcdNodeBackupFailing fires for that node alone
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_schedule_enabled{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane"}', values: '1x200'}
+  - {series: 'etcd_backup_node_problem{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1"}', values: '1x200'}
+  - {series: 'etcd_backup_node_problem{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m2"}', values: '0x200'}
+  - {series: 'etcd_backup_node_last_report_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1"}', values: '0+60x200'}
+  - {series: 'etcd_backup_node_last_report_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m2"}', values: '0+60x200'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdNodeBackupFailing", alertstate="firing"}
+    eval_time: 16m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="EtcdNodeBackupFailing", alertstate="firing", severity="warning", namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1"}', value: 1}
+- name: EtcdNodeBackupFailing is quiet for a silent node
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_schedule_enabled{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane"}', values: '1x200'}
+  - {series: 'etcd_backup_node_problem{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1"}', values: '1x200'}
+  - {series: 'etcd_backup_node_last_report_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1"}', values: '0x200'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdNodeBackupFailing", alertstate="firing"}
+    eval_time: 30m
+    exp_samples: []
+- name: EtcdNodeBackupFailing is quiet after a retry that works
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_schedule_enabled{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane"}', values: '1x200'}
+  - {series: 'etcd_backup_node_problem{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1"}', values: '1x10 0x30'}
+  - {series: 'etcd_backup_node_last_report_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1"}', values: '0+60x200'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdNodeBackupFailing", alertstate="firing"}
+    eval_time: 16m
+    exp_samples: []
+- name: EtcdNodeBackupTooOld fires for that node alone
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_schedule_enabled{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane"}', values: '1x200'}
+  - {series: 'etcd_backup_schedule_interval_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane"}', values: '3600x200'}
+  - {series: 'etcd_backup_node_last_success_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1"}', values: '0x200'}
+  - {series: 'etcd_backup_node_last_success_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m2"}', values: '0+60x200'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdNodeBackupTooOld", alertstate="firing"}
+    eval_time: 137m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="EtcdNodeBackupTooOld", alertstate="firing", severity="warning", namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1"}', value: 1}
+- name: EtcdNodeBackupTooOld is quiet before two intervals
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_schedule_enabled{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane"}', values: '1x200'}
+  - {series: 'etcd_backup_schedule_interval_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane"}', values: '3600x200'}
+  - {series: 'etcd_backup_node_last_success_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1"}', values: '0x200'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdNodeBackupTooOld", alertstate="firing"}
+    eval_time: 119m
+    exp_samples: []
+- name: EtcdNodeBackupTooOld is quiet while suspended
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_schedule_enabled{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane"}', values: '0x200'}
+  - {series: 'etcd_backup_schedule_interval_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane"}', values: '3600x200'}
+  - {series: 'etcd_backup_node_last_success_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1"}', values: '0x200'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdNodeBackupTooOld", alertstate="firing"}
+    eval_time: 137m
+    exp_samples: []
+- name: EtcdNodeBackupCopyTooOld fires for that node alone
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_schedule_enabled{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane"}', values: '1x200'}
+  - {series: 'etcd_backup_schedule_interval_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane"}', values: '3600x200'}
+  - {series: 'etcd_backup_node_last_copied_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1", destination="offsite"}', values: '0x200'}
+  - {series: 'etcd_backup_node_last_copied_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m2", destination="offsite"}', values: '0+60x200'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdNodeBackupCopyTooOld", alertstate="firing"}
+    eval_time: 197m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="EtcdNodeBackupCopyTooOld", alertstate="firing", severity="warning", namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1", destination="offsite"}', value: 1}
+- name: EtcdNodeBackupCopyTooOld is quiet within the hour of grace
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_schedule_enabled{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane"}', values: '1x200'}
+  - {series: 'etcd_backup_schedule_interval_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane"}', values: '3600x200'}
+  - {series: 'etcd_backup_node_last_copied_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1", destination="offsite"}', values: '0x200'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdNodeBackupCopyTooOld", alertstate="firing"}
+    eval_time: 179m
+    exp_samples: []
+- name: EtcdNodeBackupCopyTooOld is quiet while suspended
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_schedule_enabled{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane"}', values: '0x200'}
+  - {series: 'etcd_backup_schedule_interval_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane"}', values: '3600x200'}
+  - {series: 'etcd_backup_node_last_copied_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1", destination="offsite"}', values: '0x200'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdNodeBackupCopyTooOld", alertstate="firing"}
+    eval_time: 197m
+    exp_samples: []
+- name: EtcdNodeBackupCertificatesExpiring fires for that node alone
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_node_certificate_expiry_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1"}', values: '2500000x200'}
+  - {series: 'etcd_backup_node_certificate_expiry_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m2"}', values: '2700000x200'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdNodeBackupCertificatesExpiring", alertstate="firing"}
+    eval_time: 16m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="EtcdNodeBackupCertificatesExpiring", alertstate="firing", severity="warning", namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1"}', value: 1}
+- name: EtcdNodeBackupCertificatesExpiring is quiet after a backup with renewed ones
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_node_certificate_expiry_timestamp_seconds{namespace="rekindle-nodes", schedule="control-plane", cluster="control-plane", node="m1"}', values: '2500000x20 31536000x20'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdNodeBackupCertificatesExpiring", alertstate="firing"}
+    eval_time: 25m
+    exp_samples: []

@@ -37,8 +37,10 @@ import org.junit.jupiter.api.Test;
 class MetricsIT {
     private static final Duration SOON = Duration.ofMinutes(2);
 
-    /** There only while a restore runs. */
-    private static final Set<Metric> NOT_NOW = Set.of(Metric.RESTORE_RUNNING);
+    /** There only while a restore runs, or with the control plane, which NodeMetricsTest covers. */
+    private static final Set<Metric> NOT_NOW = Arrays.stream(Metric.values())
+            .filter(metric -> metric == Metric.RESTORE_RUNNING || metric.name().startsWith("NODE_"))
+            .collect(Collectors.toUnmodifiableSet());
 
     @Test
     void exportsAllMetricsOfAlertsAndDashboard(
@@ -72,7 +74,8 @@ class MetricsIT {
                         .hasValueSatisfying(type -> assertThat(type).startsWith("text/plain; version=0.0.4"));
                 assertThat(ours(scrape)).isEqualTo(listed());
                 theFrameworkCountsNoRetries(scrape);
-                Queries.assertCoveredBy(scrape, Set.of(Metric.RESTORE_RUNNING.toString()));
+                Queries.assertCoveredBy(
+                        scrape, NOT_NOW.stream().map(Metric::toString).collect(Collectors.toSet()));
                 eventsTellTheStory(installation);
                 try (var another = RunningController.start(installation.controller(), Installation.SYSTEM)) {
                     // What it knows it has read; the first is asked again, as its destination may have been tried
@@ -113,7 +116,7 @@ class MetricsIT {
                 .collect(Collectors.toMap(
                         one -> one.getKey().replaceAll("_(bucket|sum|count)$", ""),
                         one -> new TreeSet<>(one.getValue().stream()
-                                .filter(label -> !label.equals("le"))
+                                .filter(label -> !label.equals("le") && !label.startsWith("label_"))
                                 .toList()),
                         (one, other) -> one,
                         TreeMap::new));

@@ -126,6 +126,7 @@ public final class ControllerMetrics implements AutoCloseable {
                                 MetricSample.of(Metric.STARTED, List.of(), started)),
                         ScheduleSamples.of(ScheduleStatistics.of(now.schedules(), now.backups()), intervals),
                         RunSamples.of(now.backups(), now.restores()),
+                        ResourceSamples.of(now),
                         DestinationSamples.of(now.destinations(), now.backups()),
                         now.policies().stream().flatMap(ScheduleSamples::ofPolicy),
                         policies.stream()
@@ -177,7 +178,7 @@ public final class ControllerMetrics implements AutoCloseable {
         private static MetricSnapshot gauge(Metric metric, List<MetricSample> samples) {
             var snapshot = GaugeSnapshot.builder().name(metric.toString()).help(metric.help());
             samples.forEach(sample -> snapshot.dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder()
-                    .labels(labels(metric, sample.labels()))
+                    .labels(labels(sample))
                     .value(sample.value())
                     .build()));
             return snapshot.build();
@@ -187,7 +188,7 @@ public final class ControllerMetrics implements AutoCloseable {
             String name = metric.toString().substring(0, metric.toString().length() - TOTAL.length());
             var snapshot = CounterSnapshot.builder().name(name).help(metric.help());
             samples.forEach(sample -> snapshot.dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()
-                    .labels(labels(metric, sample.labels()))
+                    .labels(labels(sample))
                     .value(sample.value())
                     .build()));
             return snapshot.build();
@@ -206,6 +207,14 @@ public final class ControllerMetrics implements AutoCloseable {
                 }
             });
             return snapshot.build();
+        }
+
+        private static Labels labels(MetricSample sample) {
+            Labels declared = labels(sample.metric(), sample.labels());
+            Map<String, String> further = sample.further();
+            return further.isEmpty()
+                    ? declared
+                    : declared.merge(Labels.of(List.copyOf(further.keySet()), List.copyOf(further.values())));
         }
 
         private static Labels labels(Metric metric, List<String> values) {

@@ -58,7 +58,10 @@ final class DestinationSamples {
             EtcdBackupStatus status = backup.getStatus();
             Optional<Instant> time = Optional.ofNullable(status.completionTime());
             return Stream.concat(
-                            Optional.ofNullable(status.object()).stream(),
+                            // A node's disk is no destination, even if one has its name.
+                            Optional.ofNullable(status.object())
+                                    .filter(_ -> backup.getSpec().source().controlPlane() == null)
+                                    .stream(),
                             status.copies().stream().flatMap(copy -> Optional.ofNullable(copy.object()).stream()))
                     .map(object -> new Stored(backup.getMetadata().getNamespace(), object, time));
         }

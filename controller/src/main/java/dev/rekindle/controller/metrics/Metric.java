@@ -5,8 +5,8 @@ import java.util.List;
 
 /**
  * All of Rekindle's metrics, and the source of {@code docs/reference/metrics.md}. Names end in their base unit,
- * counters in {@code _total} (prometheus.io/docs/practices/naming). No label holds a run, object key or pod, so the
- * number of series depends on configuration, not on activity.
+ * counters in {@code _total} (prometheus.io/docs/practices/naming). Two times have OpenShift's names instead.
+ * No label holds an object key or pod, and {@link ResourceSamples} limits the series that name a backup.
  */
 public enum Metric {
     BUILD_INFO(
@@ -33,58 +33,37 @@ public enum Metric {
             "1 if the admission policy is enforced, 0 if it is missing or weakened; checked every 15 s.",
             "policy"),
 
-    SCHEDULE_ENABLED(
-            "etcd_backup_schedule_enabled",
-            Type.GAUGE,
-            Origin.API,
-            "0 while spec.suspend is true, else 1.",
-            LabelNames.SCHEDULE),
+    SCHEDULE_ENABLED("etcd_backup_schedule_enabled", "0 while spec.suspend is true, else 1.", LabelNames.SCHEDULE),
     SCHEDULE_STALLED(
             "etcd_backup_schedule_stalled",
-            Type.GAUGE,
-            Origin.API,
             "1 while the schedule is invalid or its EtcdBackups are rejected, so no backups are taken.",
             LabelNames.SCHEDULE),
     SCHEDULE_INTERVAL(
             "etcd_backup_schedule_interval_seconds",
-            Type.GAUGE,
-            Origin.API,
             "Longest interval between two scheduled runs, including weekends; absent if the schedule is invalid.",
             LabelNames.SCHEDULE),
     SCHEDULE_NEXT(
             "etcd_backup_schedule_next_timestamp_seconds",
-            Type.GAUGE,
-            Origin.API,
             "Time of the next run; absent if there is none.",
             LabelNames.SCHEDULE),
     SCHEDULE_BACKUPS(
             "etcd_backup_schedule_backups",
-            Type.GAUGE,
-            Origin.API,
             "Number of existing completed EtcdBackups of the schedule.",
             LabelNames.SCHEDULE),
     SCHEDULE_ACTIVE(
             "etcd_backup_schedule_active",
-            Type.GAUGE,
-            Origin.API,
             "Number of waiting or running EtcdBackups of the schedule.",
             LabelNames.SCHEDULE),
     LAST_EXECUTION(
             "etcd_backup_job_last_execution_status",
-            Type.GAUGE,
-            Origin.API,
             "1 if the latest finished run completed, 0 if it failed; absent until a run has finished.",
             LabelNames.SCHEDULE),
     LAST_SUCCESS(
             "etcd_backup_job_last_success_timestamp_seconds",
-            Type.GAUGE,
-            Origin.API,
             "Completion time of the latest backup, or the schedule's creation time if there is none.",
             LabelNames.SCHEDULE),
     LAST_VERIFIED(
             "etcd_backup_job_last_verified_timestamp_seconds",
-            Type.GAUGE,
-            Origin.API,
             "Completion time of the latest existing backup verified at this level: object (stored size and checksum, manifest read back), "
                     + "structure (digest, pages and references) or logical (hash of all rows); the schedule's creation time if there is none.",
             "namespace",
@@ -93,8 +72,6 @@ public enum Metric {
             "level"),
     LAST_COPIED(
             "etcd_backup_last_copied_timestamp_seconds",
-            Type.GAUGE,
-            Origin.API,
             "Completion time of the latest existing backup with a copy in this destination, or the schedule's creation time if there is none.",
             "namespace",
             "schedule",
@@ -102,28 +79,16 @@ public enum Metric {
             "destination"),
     LAST_SIZE(
             "etcd_backup_last_size_bytes",
-            Type.GAUGE,
-            Origin.API,
             "Snapshot size of the latest existing backup, as sent by etcd.",
             LabelNames.SCHEDULE),
-    LAST_REVISION(
-            "etcd_backup_last_revision", Type.GAUGE, Origin.API, "Revision of the latest backup.", LabelNames.SCHEDULE),
-    LAST_KEYS(
-            "etcd_backup_last_keys",
-            Type.GAUGE,
-            Origin.API,
-            "Number of live keys in the latest backup.",
-            LabelNames.SCHEDULE),
+    LAST_REVISION("etcd_backup_last_revision", "Revision of the latest backup.", LabelNames.SCHEDULE),
+    LAST_KEYS("etcd_backup_last_keys", "Number of live keys in the latest backup.", LabelNames.SCHEDULE),
     LAST_DURATION(
             "etcd_backup_last_duration_seconds",
-            Type.GAUGE,
-            Origin.API,
             "Duration of the latest backup, including time in the queue.",
             LabelNames.SCHEDULE),
     MEMBERS_DIFFERING(
             "etcd_backup_source_members_differing",
-            Type.GAUGE,
-            Origin.API,
             "Members whose hash differed from the snapshot's in the latest finished run; at least 1 if it failed for that reason.",
             LabelNames.SCHEDULE),
     MISSED(
@@ -135,8 +100,6 @@ public enum Metric {
             LabelNames.SCHEDULE),
     LAST_MISSED(
             "etcd_backup_last_missed_timestamp_seconds",
-            Type.GAUGE,
-            Origin.API,
             "Scheduled time of the latest missed run, which may be detected much later; 0 if there is none.",
             LabelNames.SCHEDULE),
     GC_DELETED(
@@ -147,12 +110,67 @@ public enum Metric {
             LabelNames.SCHEDULE),
     GC_BLOCKED(
             "etcd_backup_gc_blocked",
-            Type.GAUGE,
-            Origin.API,
             "Backups past retention that still exist, because retention holds them or the store blocks their deletion.",
             LabelNames.SCHEDULE),
 
-    BACKUPS("etcd_backup_runs", Type.GAUGE, Origin.API, "Number of EtcdBackups by status.phase.", "phase"),
+    SCHEDULE_INFO(
+            "etcd_backup_schedule_info",
+            "Always 1; policy is the EtcdBackupPolicy that manages the schedule, if any.",
+            LabelNames.SCHEDULE,
+            "cron,time_zone,storage,destination,policy"),
+    SCHEDULE_LABELS(
+            "etcd_backup_schedule_labels", "Always 1; has the schedule's labels as label_NAME.", LabelNames.SCHEDULE),
+
+    NODE_REPORTED(
+            "etcd_backup_node_last_report_timestamp_seconds",
+            "Time of the control-plane node's last report, or the schedule's creation time if there is none.",
+            LabelNames.NODE),
+    NODE_PROBLEM(
+            "etcd_backup_node_problem", "1 while the node's backups fail or are overdue, else 0.", LabelNames.NODE),
+    NODE_LAST_SUCCESS(
+            "etcd_backup_node_last_success_timestamp_seconds",
+            "Completion time of the node's latest backup, or the schedule's creation time if there is none.",
+            LabelNames.NODE),
+    NODE_LAST_COPIED(
+            "etcd_backup_node_last_copied_timestamp_seconds",
+            "Completion time of the node's latest backup with a copy in this destination, or the schedule's creation time if there is none.",
+            LabelNames.NODE,
+            "destination"),
+    NODE_LAST_SIZE("etcd_backup_node_last_size_bytes", "Snapshot size of the node's latest backup.", LabelNames.NODE),
+    NODE_LAST_DURATION(
+            "etcd_backup_node_last_duration_seconds", "Duration of the node's latest backup.", LabelNames.NODE),
+    NODE_CERTIFICATES(
+            "etcd_backup_node_certificate_expiry_timestamp_seconds",
+            "When the first certificate in the node's latest backup expires; absent if it has none.",
+            LabelNames.NODE),
+    NODE_BACKUPS("etcd_backup_node_backups", "Number of backups on the node's disk.", LabelNames.NODE),
+    NODE_FREE("etcd_backup_node_free_bytes", "Free space in the node's backup directory.", LabelNames.NODE),
+    NODE_FAILURES(
+            "etcd_backup_node_failures_total",
+            Type.COUNTER,
+            Origin.API,
+            "Failed attempts, as the node counts them.",
+            LabelNames.NODE),
+    NODE_MISSED(
+            "etcd_backup_node_missed_intervals_total",
+            Type.COUNTER,
+            Origin.API,
+            "Missed runs, as the node counts them.",
+            LabelNames.NODE),
+
+    BACKUP_INFO(
+            "etcd_backup_info",
+            "Always 1; storage is Local (a node), PVC, S3 or GCS. Labels that do not apply are empty.",
+            LabelNames.BACKUP,
+            "cluster,node,storage,destination,schedule,policy"),
+    BACKUP_LABELS("etcd_backup_labels", "Always 1; has the EtcdBackup's labels as label_NAME.", LabelNames.BACKUP),
+    BACKUP_STATUS("etcd_backup_status", "Always 1; the label holds the current phase.", LabelNames.BACKUP, "phase"),
+    BACKUP_START("etcd_backup_start_time", "Start of the backup, in seconds since 1970.", LabelNames.BACKUP),
+    BACKUP_COMPLETION("etcd_backup_completion_time", "End of the backup, in seconds since 1970.", LabelNames.BACKUP),
+    BACKUP_SIZE("etcd_backup_size_bytes", "Stored size of the backup; on a node, of all its files.", LabelNames.BACKUP),
+    BACKUPS_OMITTED("etcd_backup_runs_omitted", "EtcdBackups that have no series of their own, because of the limit."),
+
+    BACKUPS("etcd_backup_runs", "Number of EtcdBackups by status.phase.", "phase"),
     BACKUPS_ENDED(
             "etcd_backup_jobs_total",
             Type.COUNTER,
@@ -176,89 +194,56 @@ public enum Metric {
 
     OBJECTS(
             "etcd_backup_objects",
-            Type.GAUGE,
-            Origin.API,
             "Objects of completed EtcdBackups in the destination, including copies; other objects are not counted.",
             LabelNames.DESTINATION),
-    STORED_BYTES(
-            "etcd_backup_stored_bytes",
-            Type.GAUGE,
-            Origin.API,
-            "Stored bytes of all EtcdBackups.",
-            LabelNames.DESTINATION),
+    STORED_BYTES("etcd_backup_stored_bytes", "Stored bytes of all EtcdBackups.", LabelNames.DESTINATION),
     NAMESPACE_BYTES(
             "etcd_backup_namespace_stored_bytes",
-            Type.GAUGE,
-            Origin.API,
             "Stored bytes of the EtcdBackups of one namespace.",
             "destination",
             "namespace"),
     OLDEST(
             "etcd_backup_oldest_timestamp_seconds",
-            Type.GAUGE,
-            Origin.API,
             "Completion time of the oldest EtcdBackup in the destination; absent if there is none.",
             LabelNames.DESTINATION),
-    COPIES(
-            "etcd_backup_copies",
-            Type.GAUGE,
-            Origin.API,
-            "Backup copies requested for the destination, by phase.",
-            "destination",
-            "phase"),
+    COPIES("etcd_backup_copies", "Backup copies requested for the destination, by phase.", "destination", "phase"),
     DESTINATION_AVAILABLE(
             "etcd_backup_destination_available",
-            Type.GAUGE,
-            Origin.API,
             "1 if the last probe found the destination usable for backups, else 0; 0 before the first probe.",
             LabelNames.DESTINATION),
     DESTINATION_CHECK(
             "etcd_backup_destination_check",
-            Type.GAUGE,
-            Origin.API,
             "Result of each check in the last probe: 1 good, 0.5 warning, 0 bad; absent if unknown.",
             "destination",
             "check"),
     DESTINATION_PROBED(
             "etcd_backup_destination_last_probe_timestamp_seconds",
-            Type.GAUGE,
-            Origin.API,
             "Time of the last probe, or the destination's creation time if there was none.",
             LabelNames.DESTINATION),
     DISCOVERY_COMPLETED(
             "etcd_backup_destination_last_discovery_timestamp_seconds",
-            Type.GAUGE,
-            Origin.API,
             "Time of the last complete discovery run, or the destination's creation time if there was none; absent without spec.discovery.",
             LabelNames.DESTINATION),
     DISCOVERY_FAILED(
             "etcd_backup_destination_last_discovery_failure_timestamp_seconds",
-            Type.GAUGE,
-            Origin.API,
             "Time of the last failed discovery run; 0 if the latest run succeeded; absent without spec.discovery.",
             LabelNames.DESTINATION),
     DESTINATION_SKEW(
             "etcd_backup_destination_clock_skew_seconds",
-            Type.GAUGE,
-            Origin.API,
             "How far the store's clock is ahead of the controller's; absent if unknown.",
             LabelNames.DESTINATION),
 
     POLICY_READY(
             "etcd_backup_policy_ready",
-            Type.GAUGE,
-            Origin.API,
             "1 while every etcd that the policy has found has a verified backup, or is opted out; else 0.",
             "policy"),
     POLICY_ETCDS(
             "etcd_backup_policy_etcds",
-            Type.GAUGE,
-            Origin.API,
             "Etcd clusters found by the policy: backed-up, awaited (first backup pending), opted-out, or troubled.",
             "policy",
             "standing"),
 
-    RESTORES("etcd_restore_runs", Type.GAUGE, Origin.API, "Number of EtcdRestores by status.phase.", "phase"),
+    RESTORES("etcd_restore_runs", "Number of EtcdRestores by status.phase.", "phase"),
     RESTORES_ENDED(
             "etcd_restore_jobs_total",
             Type.COUNTER,
@@ -280,21 +265,15 @@ public enum Metric {
             "phase"),
     RESTORE_STATUS(
             "etcd_restore_last_status",
-            Type.GAUGE,
-            Origin.API,
             "1 if the latest finished restore of this target completed, 0 if it was refused, failed or was rolled back; "
                     + "excludes dry runs, and cancelled and undone restores.",
             LabelNames.TARGET),
     RESTORE_TIME(
             "etcd_restore_last_completion_timestamp_seconds",
-            Type.GAUGE,
-            Origin.API,
             "End time of the latest finished restore of this target.",
             LabelNames.TARGET),
     RESTORE_RUNNING(
             "etcd_restore_running_since_timestamp_seconds",
-            Type.GAUGE,
-            Origin.API,
             "Start time of the restore or undo that has locked the target; absent if there is none.",
             LabelNames.TARGET);
 
@@ -320,6 +299,11 @@ public enum Metric {
 
     @SuppressWarnings("ImmutableEnumChecker") // Stream.toList is unmodifiable
     private final List<String> labels;
+
+    /** Declares a gauge that is computed from the resources. */
+    Metric(String text, String help, String... labels) {
+        this(text, Type.GAUGE, Origin.API, help, labels);
+    }
 
     Metric(String text, Type type, Origin origin, String help, String... labels) {
         this.text = text;
@@ -357,6 +341,8 @@ public enum Metric {
     /** Shared label sets. */
     private static final class LabelNames {
         static final String SCHEDULE = "namespace,schedule,cluster";
+        static final String NODE = SCHEDULE + ",node";
+        static final String BACKUP = "namespace,backup";
         static final String DESTINATION = "destination";
         static final String TARGET = "namespace,target";
 

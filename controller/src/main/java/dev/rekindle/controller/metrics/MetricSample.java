@@ -4,17 +4,22 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** One value of a metric, with label values in the order of the metric's label names. */
-record MetricSample(Metric metric, List<String> labels, double value) {
+/** One value of a metric, with label values in the order of the metric's label names, and any further labels. */
+record MetricSample(Metric metric, List<String> labels, double value, Map<String, String> further) {
 
     MetricSample {
         labels = List.copyOf(labels);
         if (labels.size() != metric.labels().size()) {
             throw new IllegalArgumentException(metric + " has the labels " + metric.labels() + ", not " + labels);
         }
+    }
+
+    MetricSample(Metric metric, List<String> labels, double value) {
+        this(metric, labels, value, Map.of());
     }
 
     static MetricSample of(Metric metric, List<String> labels, boolean flag) {

@@ -30,7 +30,7 @@ final class RunSamples {
                 .flatMap(samples -> samples);
     }
 
-    private static BackupPhase phase(EtcdBackup backup) {
+    static BackupPhase phase(EtcdBackup backup) {
         return backup.getStatus() == null || backup.getStatus().phase() == null
                 ? BackupPhase.PENDING
                 : backup.getStatus().phase();

@@ -7,6 +7,7 @@ import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.backup.Verification.Layer;
 import dev.rekindle.api.policy.EtcdBackupPolicy;
 import dev.rekindle.api.policy.EtcdBackupPolicyStatus;
+import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.controller.etcd.EtcdSources;
 import dev.rekindle.controller.schedule.ScheduleStatistics;
@@ -35,12 +36,14 @@ final class ScheduleSamples {
 
     static Stream<MetricSample> of(List<ScheduleStatistics> schedules, LongestInterval intervals) {
         return schedules.stream()
-                .flatMap(facts -> Stream.concat(currentSamples(facts, intervals), historySamples(facts)));
+                .flatMap(facts ->
+                        Stream.of(currentSamples(facts, intervals), historySamples(facts), NodeSamples.of(facts)))
+                .flatMap(samples -> samples);
     }
 
     private static Stream<MetricSample> currentSamples(ScheduleStatistics facts, LongestInterval intervals) {
         EtcdBackupScheduleSpec spec = facts.schedule().getSpec();
-        List<String> labels = labels(facts);
+        List<String> labels = labels(facts.schedule());
         return Stream.of(
                         Stream.of(
                                 MetricSample.of(Metric.SCHEDULE_ENABLED, labels, !spec.suspend()),
@@ -59,7 +62,7 @@ final class ScheduleSamples {
     }
 
     private static Stream<MetricSample> historySamples(ScheduleStatistics facts) {
-        List<String> labels = labels(facts);
+        List<String> labels = labels(facts.schedule());
         return Stream.of(
                         Stream.of(
                                 MetricSample.of(Metric.LAST_SUCCESS, labels, facts.lastSuccess()),
@@ -94,15 +97,15 @@ final class ScheduleSamples {
                 .flatMap(Optional::stream);
     }
 
-    private static List<String> with(List<String> labels, String further) {
+    static List<String> with(List<String> labels, String... further) {
         return Stream.concat(labels.stream(), Stream.of(further)).toList();
     }
 
-    private static List<String> labels(ScheduleStatistics facts) {
+    static List<String> labels(EtcdBackupSchedule schedule) {
         return List.of(
-                facts.schedule().getMetadata().getNamespace(),
-                facts.schedule().getMetadata().getName(),
-                EtcdSources.name(facts.schedule().getSpec().template().source()));
+                schedule.getMetadata().getNamespace(),
+                schedule.getMetadata().getName(),
+                EtcdSources.name(schedule.getSpec().template().source()));
     }
 
     /** Returns the metrics of a policy. No other metric covers an etcd that has no schedule yet. */

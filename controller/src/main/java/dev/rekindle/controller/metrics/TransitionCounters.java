@@ -54,10 +54,10 @@ final class TransitionCounters {
         steps((RestoreTimings) null).keySet().forEach(step -> took(Metric.RESTORE_DURATION, step));
     }
 
-    /** Counts a backup's transition. Ignores discovered backups, which ran earlier and possibly in another cluster. */
+    /** Counts a backup's transition. Ignores discovered backups and a node's old ones, which ran earlier. */
     void onUpdate(EtcdBackup before, EtcdBackup after) {
         Optional<EtcdBackupStatus> now = Optional.ofNullable(after.getStatus());
-        if (now.map(EtcdBackupStatus::discovered).isPresent()) {
+        if (now.map(EtcdBackupStatus::discovered).isPresent() || ScheduleStatistics.listsOldBackup(before, after)) {
             return;
         }
         Set<Integer> known = failedAttempts(Optional.ofNullable(before.getStatus()))

@@ -7,14 +7,17 @@ import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.backup.SourceReport;
 import dev.rekindle.api.backup.Verification;
+import dev.rekindle.api.schedule.CopyStanding;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.api.schedule.MissedRun;
+import dev.rekindle.api.schedule.NodeStanding;
 import dev.rekindle.api.schedule.RetentionAction;
 import dev.rekindle.api.schedule.RetentionReport;
 import dev.rekindle.api.schedule.ScheduledRun;
 import dev.rekindle.controller.schedule.ScheduledBackup.ScheduleLabels;
 import dev.rekindle.controller.schedule.ScheduledBackups.CopySummary;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -28,6 +31,7 @@ import java.util.stream.Stream;
 /** The values that metrics report for a schedule, derived only from the schedule and its existing backups. */
 public final class ScheduleStatistics {
     private static final String DIFFERS = "differs";
+    private static final Duration MAX_REPORT_DELAY = Duration.ofMinutes(5);
 
     private final EtcdBackupSchedule schedule;
     private final ScheduledBackups backups;
@@ -48,7 +52,7 @@ public final class ScheduleStatistics {
         return some.flatMap(backup -> Optional.ofNullable(statuses.get(backup.uid())).stream());
     }
 
-    /** Pairs each schedule with the backups that it created. */
+    /** Pairs each schedule with the backups that it created, and the control plane's with all that its nodes have. */
     public static List<ScheduleStatistics> of(
             Collection<EtcdBackupSchedule> schedules, Collection<EtcdBackup> backups) {
         Map<String, List<EtcdBackup>> byUid = backups.stream()
@@ -58,6 +62,17 @@ public final class ScheduleStatistics {
         return schedules.stream()
                 .map(schedule -> {
                     ScheduleId id = ScheduleId.of(schedule);
+                    if (schedule.getSpec().template().source().controlPlane() != null) {
+                        return new ScheduleStatistics(
+                                schedule,
+                                backups.stream()
+                                        .filter(backup ->
+                                                backup.getSpec().source().controlPlane() != null
+                                                        && id.namespace()
+                                                                .equals(backup.getMetadata()
+                                                                        .getNamespace()))
+                                        .toList());
+                    }
                     return new ScheduleStatistics(
                             schedule,
                             byUid.getOrDefault(id.uid(), List.of()).stream()
@@ -70,6 +85,17 @@ public final class ScheduleStatistics {
     /** Returns the name of the schedule that created the backup, if any. */
     public static Optional<String> scheduleName(EtcdBackup backup) {
         return ScheduleLabels.schedule(backup);
+    }
+
+    /** Returns whether an update only lists an old backup of a node, as after an install or a restore. */
+    public static boolean listsOldBackup(EtcdBackup before, EtcdBackup now) {
+        return before.getStatus() == null
+                && now.getSpec().source().controlPlane() != null
+                && Optional.ofNullable(now.getStatus())
+                        .map(EtcdBackupStatus::completionTime)
+                        .filter(end -> end.plus(MAX_REPORT_DELAY)
+                                .isBefore(Instant.parse(now.getMetadata().getCreationTimestamp())))
+                        .isPresent();
     }
 
     public EtcdBackupSchedule schedule() {
@@ -117,7 +143,31 @@ public final class ScheduleStatistics {
      * Returns when the latest backup with a copy in the destination completed, or else when the schedule was created.
      */
     public Instant lastCopied(String destination) {
-        return new CopySummary(destination, backups.completed()).lastCopied().orElseGet(this::created);
+        // The control plane's copies outlive their EtcdBackups.
+        Stream<Instant> reported = nodes().stream().flatMap(node -> lastCopied(node, destination).stream());
+        return Stream.concat(new CopySummary(destination, backups.completed()).lastCopied().stream(), reported)
+                .max(Instant::compareTo)
+                .orElseGet(this::created);
+    }
+
+    /** Returns when a node's latest backup with a copy in the destination completed. */
+    public static Optional<Instant> lastCopied(NodeStanding node, String destination) {
+        return node.copies().stream()
+                .filter(copy -> copy.destination().equals(destination))
+                .findFirst()
+                .map(CopyStanding::lastCopied);
+    }
+
+    /** Returns the nodes that run the control plane's schedule. */
+    public List<NodeStanding> nodes() {
+        return status().map(EtcdBackupScheduleStatus::nodes).orElse(List.of());
+    }
+
+    /** Returns the latest completed backup on a node. */
+    public Optional<EtcdBackupStatus> newestOn(String node) {
+        return completed.stream()
+                .filter(status -> status.node() != null && status.node().name().equals(node))
+                .findFirst();
     }
 
     private Instant lastCompleted(Predicate<EtcdBackupStatus> wanted) {
@@ -201,7 +251,8 @@ public final class ScheduleStatistics {
         return held + backups.deleting().size();
     }
 
-    private Instant created() {
+    /** Returns when the schedule was created. */
+    public Instant created() {
         return Instant.parse(schedule.getMetadata().getCreationTimestamp());
     }
 

@@ -421,11 +421,12 @@ class ControllerMetricsTest {
     }
 
     @Test
-    void usesOnlyDeclaredLabelsAndNoRunNames() {
+    void namesRunsOnlyInTheLabelBackup() {
         put(MetricFixtures.schedule("nightly", "", "{}"));
         IntStream.rangeClosed(1, 9).forEach(hour -> put(complete("nightly", hour, "Passed")));
 
         assertThat(scrape().series())
+                .filteredOn(one -> !one.labels().containsKey("backup"))
                 .allSatisfy(one -> assertThat(one.labels().values()).noneMatch(value -> value.matches("nightly-.*")));
     }
 

@@ -34,7 +34,7 @@ class MetricsPageTest {
             assertThat(metric.toString()).matches("etcd_(backup|restore)_[a-z_]+");
             assertThat(metric.toString().endsWith("_total")).isEqualTo(metric.type() == Metric.Type.COUNTER);
             assertThat(metric.help()).endsWith(".");
-            assertThat(metric.labels()).doesNotHaveDuplicates().doesNotContain("backup", "restore", "key", "pod");
+            assertThat(metric.labels()).doesNotHaveDuplicates().doesNotContain("restore", "key", "pod");
         });
     }
 
@@ -50,11 +50,17 @@ class MetricsPageTest {
 
                 | metric | type | labels | source | meaning |
                 |---|---|---|---|---|
-                """ + Arrays.stream(Metric.values()).map(MetricsPageTest::row).collect(Collectors.joining()) + """
+                """ + Arrays.stream(Metric.values()).map(MetricsPageTest::row).collect(Collectors.joining())
+                + """
+
+                At most %d EtcdBackups have the six series with the label `backup`: the newest of each namespace in turn. Each new backup starts new series; no alert or panel
+                needs them, so you can drop them in Prometheus. `label_NAME` has a resource's first %d labels by name, without Rekindle's own and those whose name has more than %d characters.
+                A control-plane node has at most 14 series, while the schedule `control-plane` selects it.
 
                 The endpoint also has the metrics of the operator framework (`operator_sdk_*`, by group, version and kind, never by resource), and JVM metrics
                 for memory, garbage collection, threads and CPU time (`jvm_*`, `process_*`, `system_*`).
-                """;
+                """.formatted(
+                        ResourceSamples.MAX_BACKUPS, ResourceSamples.MAX_LABELS, ResourceSamples.MAX_LABEL_NAME_LENGTH);
     }
 
     private static String row(Metric metric) {
