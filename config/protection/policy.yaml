@@ -13,3 +13,4 @@ spec:
     keepDaily: 7
     keepWeekly: 4
     minAge: 12h
+    # Add makesRoom: true to delete the oldest of these when the volume is full. It is not set here, because upgrades apply this file too.

@@ -3,6 +3,7 @@ package dev.rekindle.objectstore;
 import java.nio.channels.ReadableByteChannel;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Passes every call to another store. An implementation overrides the calls that it changes. */
 public interface DelegatingStore extends ObjectStore {
@@ -68,5 +69,10 @@ public interface DelegatingStore extends ObjectStore {
     @Override
     default boolean stands(StoredObject seen) throws ObjectStoreException {
         return delegate().stands(seen);
+    }
+
+    @Override
+    default OptionalLong freeBytes(ObjectPrefix prefix) throws ObjectStoreException {
+        return delegate().freeBytes(prefix);
     }
 }

@@ -3,6 +3,7 @@ package dev.rekindle.objectstore;
 import java.nio.channels.ReadableByteChannel;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A bucket or directory of objects that are created once and never replaced.
@@ -79,6 +80,14 @@ public interface ObjectStore extends AutoCloseable {
      * ago. Active uploads must be younger. Returns the number deleted, or 0 if the store expires them itself.
      */
     int sweep(ObjectPrefix prefix, Duration age) throws ObjectStoreException;
+
+    /**
+     * Returns how many more bytes fit under a prefix, or empty if that is unknown. The number is negative if the prefix
+     * is over its share.
+     */
+    default OptionalLong freeBytes(ObjectPrefix prefix) throws ObjectStoreException {
+        return OptionalLong.empty();
+    }
 
     /** Releases connections and threads. The owners of open uploads must abort them. */
     @Override

@@ -100,6 +100,17 @@ public record Retention(
             Integer minVerified,
             String minAge,
             Boolean dryRun) {
-        this(keepLast, keepHourly, keepDaily, keepWeekly, keepMonthly, maxAge, maxTotalSize, minVerified, minAge, dryRun, null);
+        this(
+                keepLast,
+                keepHourly,
+                keepDaily,
+                keepWeekly,
+                keepMonthly,
+                maxAge,
+                maxTotalSize,
+                minVerified,
+                minAge,
+                dryRun,
+                null);
     }
 }

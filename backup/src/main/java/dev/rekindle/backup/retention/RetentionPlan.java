@@ -1,10 +1,9 @@
 package dev.rekindle.backup.retention;
 
-import dev.rekindle.objectstore.ObjectKey;
-import java.util.Set;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.lineage.RestoredClusters;
 import dev.rekindle.backup.retention.DirectoryPlan.Verdict;
+import dev.rekindle.objectstore.ObjectKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 

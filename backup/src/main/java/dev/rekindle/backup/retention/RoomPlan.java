@@ -1,16 +1,16 @@
 package dev.rekindle.backup.retention;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.time.Duration;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.util.List;
-import dev.rekindle.objectstore.ObjectKey;
-import java.util.Set;
-import dev.rekindle.snapshot.Sizes;
 import dev.rekindle.backup.retention.RetentionPlan.PlannedEntry;
 import dev.rekindle.backup.retention.RetentionPolicy.Guards;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.snapshot.Sizes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 
 /** Selects the backups that give way to a new one. Ordinary plans decide what may go, so their guards apply. */
 final class RoomPlan {
@@ -46,7 +46,9 @@ final class RoomPlan {
             String why = each.decision() instanceof Decision.Candidate(String reason)
                     ? reason
                     : "makesRoom overrides: " + each.decision().explanation();
-            deletions.put(each, new PlannedEntry(each.entry(), new Decision.Delete("the next backup needs its room; " + why)));
+            deletions.put(
+                    each,
+                    new PlannedEntry(each.entry(), new Decision.Delete("the next backup needs its room; " + why)));
             left -= each.entry().bytes();
         }
         var notes = new ArrayList<>(usual.notes());
@@ -58,7 +60,9 @@ final class RoomPlan {
         }
         return new RetentionPlan(
                 usual.plannedAt(),
-                usual.decisions().stream().map(each -> deletions.getOrDefault(each, each)).toList(),
+                usual.decisions().stream()
+                        .map(each -> deletions.getOrDefault(each, each))
+                        .toList(),
                 usual.candidates(),
                 basis.requiredBackups(),
                 notes);
@@ -67,7 +71,8 @@ final class RoomPlan {
     private static RetentionPolicy onlyGuards(Guards guards) {
         return RetentionPolicy.EVERYTHING
                 .with(RetentionPolicy.Keep.last(guards.minVerified()))
-                .with(new Guards(guards.minVerified(), Duration.ZERO, guards.clockSkewLimit(), guards.maxDeletesPerRun()));
+                .with(new Guards(
+                        guards.minVerified(), Duration.ZERO, guards.clockSkewLimit(), guards.maxDeletesPerRun()));
     }
 
     /** Returns the usual decisions of what {@code basis} would delete, least wanted first. */

@@ -2,6 +2,7 @@ package dev.rekindle.controller.events;
 
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.Reason;
+import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
 import dev.rekindle.api.policy.EtcdBackupPolicyStatus;
@@ -10,6 +11,8 @@ import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.api.schedule.ScheduledRun;
 import dev.rekindle.controller.kube.InformerCaches;
+import dev.rekindle.controller.schedule.RoomNote;
+import dev.rekindle.controller.schedule.ScheduleStatistics;
 import dev.rekindle.controller.status.Conditions;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.MicroTime;
@@ -87,11 +90,27 @@ public final class EventRecorder implements AutoCloseable {
     public void observe(InformerCaches watches) {
         watches.schedules().addListener(of("Schedule", EtcdBackupScheduleStatus::conditions));
         watches.schedules().addListener(this::reportRepeatedFailure);
-        watches.backups().addListener(of("Backup", EtcdBackupStatus::conditions));
-        watches.backups().addListener(of("Copy", EventRecorder::copies));
+        watches.schedules().addListener(this::reportRoom);
+        watches.backups().addListener(unlessOld(of("Backup", EtcdBackupStatus::conditions)));
+        watches.backups().addListener(unlessOld(of("Copy", EventRecorder::copies)));
         watches.restores().addListener(of("Restore", EtcdRestoreStatus::conditions));
         watches.destinations().addListener(of("Try", EtcdBackupDestinationStatus::conditions));
         watches.policies().addListener(of("Protect", EtcdBackupPolicyStatus::conditions));
+    }
+
+    private static BiConsumer<EtcdBackup, EtcdBackup> unlessOld(BiConsumer<EtcdBackup, EtcdBackup> listener) {
+        return (before, now) -> {
+            if (!ScheduleStatistics.listsOldBackup(before, now)) {
+                listener.accept(before, now);
+            }
+        };
+    }
+
+    private void reportRoom(EtcdBackupSchedule before, EtcdBackupSchedule now) {
+        RoomNote.of(now)
+                .filter(note -> !RoomNote.of(before).equals(Optional.of(note)))
+                .filter(_ -> rateLimiter.tryAcquire(now.getMetadata().getUid(), NONE, clock.instant()))
+                .ifPresent(note -> report(now, "MakeRoom", Reason.STORE_FULL, note.text()));
     }
 
     /** Reports consecutive failed runs, which do not change the condition's reason. */

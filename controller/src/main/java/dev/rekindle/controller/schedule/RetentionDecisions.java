@@ -40,7 +40,9 @@ record RetentionDecisions(
         Map<String, List<CatalogueEntry>> requiredBackups,
         List<String> notes) {
     private static final int MAX_DECISIONS = 200;
-    private static final int MAX_NOTES = 32;
+
+    /** Leaves one of the status's 32 for a {@link RoomNote}. */
+    private static final int MAX_NOTES = 31;
 
     private static final String NOT_FOUND =
             "its stored object could not be read, is missing or does not match the EtcdBackup, which is kept as evidence; rekindle list shows which";
@@ -56,6 +58,14 @@ record RetentionDecisions(
 
     /** Reasons to keep a backup that the planner would delete. */
     record KeepReasons(BackupsInUse inUse, CopyRetentionGuard copies) {
+        /** Returns the keys of those backups that must stay. */
+        Set<ObjectKey> keys(List<ScheduledBackup> backups) {
+            return backups.stream()
+                    .filter(backup -> on(backup).isPresent())
+                    .map(backup -> new ObjectKey(backup.key()))
+                    .collect(Collectors.toSet());
+        }
+
         private Optional<Decision> on(ScheduledBackup backup) {
             List<String> reasons = Stream.concat(inUse.reasonToKeep(backup).stream(), copies.of(backup).stream())
                     .toList();

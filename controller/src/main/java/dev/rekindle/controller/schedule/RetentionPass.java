@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,32 +69,45 @@ final class RetentionPass {
             return Optional.empty();
         }
         try {
-            RetentionDecisions decisions = planner.plan(schedule, own, retention, last);
-            RetentionReport report = report(schedule, own, decisions, retention, last);
-            EtcdBackupSchedule updated = resources.writeStatus(
-                    schedule, new ScheduleStatusTransitions(schedule, own, clock.instant()).withRetention(report));
-            return execute(updated, decisions, report, retention);
+            Optional<RoomNote> note = RoomNote.of(schedule).filter(one -> one.isRecent(now()));
+            return apply(schedule, own, planner.plan(schedule, own, retention, last, 0), retention, note);
         } catch (ProblemException | IOException e) {
             ProblemException problem = Problems.of(e, Reason.BUCKET_NOT_FOUND);
             return Optional.of(problem.reason() == Reason.QUEUED ? BUSY_RETRY : problem(schedule, own, last, problem));
         }
     }
 
-    private RetentionReport report(
+    /** Runs a pass that frees these bytes at once. Returns the backups that it selected for deletion. */
+    List<ScheduledBackup> free(EtcdBackupSchedule schedule, ScheduledBackups own, Retention retention, long bytes)
+            throws ProblemException, IOException {
+        RetentionDecisions decisions = planner.plan(schedule, own, retention, Optional.empty(), bytes);
+        var note = RoomNote.of(now(), bytes, decisions, retention.dryRun());
+        // The next ordinary pass finishes or reverts what a conflict leaves.
+        var _ = apply(schedule, own, decisions, retention, Optional.of(note));
+        return retention.dryRun() ? List.of() : decisions.deletions();
+    }
+
+    private Optional<Duration> apply(
             EtcdBackupSchedule schedule,
             ScheduledBackups own,
             RetentionDecisions decisions,
             Retention retention,
-            Optional<PreviousRetentionPass> last) {
-        return RetentionReportBuilder.builder()
+            Optional<RoomNote> note)
+            throws ProblemException, IOException {
+        Optional<PreviousRetentionPass> last = PreviousRetentionPass.of(schedule, clock.instant());
+        RetentionReport report = RetentionReportBuilder.builder()
                 .plannedTime(now())
                 .observedGeneration(schedule.getMetadata().getGeneration())
                 .after(own.completed().getFirst().name())
                 .message(StatusText.truncate(decisions.summary(retention) + pendingDeletions(own)))
                 .decisions(decisions.forStatus())
-                .notes(decisions.notes())
+                .notes(Stream.concat(decisions.notes().stream(), note.map(RoomNote::text).stream())
+                        .toList())
                 .removed(last.map(pass -> pass.removed(own)).orElse(0L))
                 .build();
+        EtcdBackupSchedule updated = resources.writeStatus(
+                schedule, new ScheduleStatusTransitions(schedule, own, clock.instant()).withRetention(report));
+        return execute(updated, decisions, report, retention);
     }
 
     /** Describes pending deletions, such as those that wait for an object lock. */

@@ -3,10 +3,7 @@ package dev.rekindle.controller.schedule;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
-import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.api.schedule.Retention;
-import dev.rekindle.api.schema.DurationText;
-import dev.rekindle.api.schema.SizeText;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.lineage.RestoredClusters;
@@ -28,18 +25,14 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -47,11 +40,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides which of a schedule's backups to keep, from the contents of their stores. Changes nothing. */
 record RetentionPlanner(KubernetesClient client, Destinations destinations, InstantSource clock) {
+    /** Plans an ordinary pass, or with {@code missingBytes} above 0, one that frees them in the template's destination. */
     RetentionDecisions plan(
             EtcdBackupSchedule schedule,
             ScheduledBackups own,
             Retention retention,
-            Optional<PreviousRetentionPass> last)
+            Optional<PreviousRetentionPass> last,
+            long missingBytes)
             throws ProblemException, IOException {
         RetentionPolicy policy = SpecRetention.policy(schedule.getSpec(), retention);
         Optional<PreviousRetentionPass> same = last.filter(PreviousRetentionPass::matchesSpec);
@@ -60,11 +55,21 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
         List<ScheduledBackup> completed = own.completed();
         RestoredClusters restored =
                 KnownRestores.in(client, schedule.getMetadata().getNamespace());
+        var claims = new RetentionDecisions.KeepReasons(
+                BackupsInUse.of(client, schedule.getMetadata().getNamespace()),
+                CopyRetentionGuard.of(
+                        completed,
+                        schedule.getSpec().template().copies(),
+                        policy.guards().minVerified()));
         var plans = new HashMap<String, RetentionDecisions.DestinationPlan>();
         for (var group : completed.stream()
                 .collect(Collectors.groupingBy(ScheduledBackup::destination))
                 .entrySet()) {
             String destination = group.getKey();
+            long missingHere = destination.equals(
+                            schedule.getSpec().template().destination().name())
+                    ? missingBytes
+                    : 0;
             try {
                 plans.put(destination, planned(schedule, destination, group.getValue(), (store, entries) -> {
                     var candidates = new Candidates(planned, marks(group.getValue(), entries, removable));
@@ -73,8 +78,22 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
                     return CopiedBackups.plan(
                             store,
                             entries.values(),
-                            all -> RetentionPlan.of(
-                                    policy, all, now, skew, new DeletionConfirmation.TwoPasses(candidates), restored));
+                            all -> missingBytes > 0
+                                    ? RetentionPlan.forRoom(
+                                            policy,
+                                            all,
+                                            now,
+                                            missingHere,
+                                            skew,
+                                            restored,
+                                            claims.keys(group.getValue()))
+                                    : RetentionPlan.of(
+                                            policy,
+                                            all,
+                                            now,
+                                            skew,
+                                            new DeletionConfirmation.TwoPasses(candidates),
+                                            restored));
                 }));
             } catch (ProblemException | IOException e) {
                 if (destination.equals(completed.getFirst().destination())) {
@@ -87,15 +106,7 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
                                 problem.userMessage() + " (" + problem.reason() + ")"));
             }
         }
-        return RetentionDecisions.of(
-                completed,
-                plans,
-                new RetentionDecisions.KeepReasons(
-                        BackupsInUse.of(client, schedule.getMetadata().getNamespace()),
-                        CopyRetentionGuard.of(
-                                completed,
-                                schedule.getSpec().template().copies(),
-                                policy.guards().minVerified())));
+        return RetentionDecisions.of(completed, plans, claims);
     }
 
     /** Returns the manifests of the backups that the previous pass selected for deletion. */
@@ -175,7 +186,7 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
                 .flatMap(manifest -> manifest.backup().uid());
     }
 
-    private static String directory(String key) {
+    static String directory(String key) {
         return key.substring(0, key.lastIndexOf('/') + 1);
     }
 }

@@ -57,6 +57,7 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
 
     private final ScheduleClient resources;
     private final RetentionPass retention;
+    private final VolumeRoom room;
     private final InstantSource clock;
     private final SimpleInboundEventSource<EtcdBackupSchedule> backups = new SimpleInboundEventSource<>("backups");
 
@@ -64,6 +65,7 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
     public ScheduleReconciler(KubernetesClient client, Destinations destinations, InstantSource clock) {
         this.resources = new ScheduleClient(client);
         this.retention = new RetentionPass(client, resources, destinations, clock);
+        this.room = new VolumeRoom(client, resources, destinations, retention, clock);
         this.clock = clock;
     }
 
@@ -73,12 +75,14 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
         return List.of(backups);
     }
 
-    /** Triggers the schedule of a backup that has just finished, was just copied, or is being deleted. */
+    /** Triggers the schedule of a backup that has just finished, was just copied, lacks room, or is being deleted. */
     public void onBackupEvent(EtcdBackup backup) {
         boolean justFinished = Optional.ofNullable(backup.getStatus()).stream()
                 .flatMap(CopySummary::endTimes)
                 .anyMatch(end -> end.isAfter(clock.instant().minus(MAX_SLEEP)));
-        if (justFinished || backup.getMetadata().getDeletionTimestamp() != null) {
+        if (justFinished
+                || VolumeRoom.foundFull(backup).isPresent()
+                || backup.getMetadata().getDeletionTimestamp() != null) {
             ScheduleLabels.schedule(backup)
                     .ifPresent(name -> backups.propagateEvent(
                             new ResourceID(name, backup.getMetadata().getNamespace())));
@@ -120,7 +124,10 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
         if (annotateFutureBackups(id, own)) {
             return Optional.of(CONFLICT_RETRY);
         }
-        SchedulingResult advance = advance(schedule, own);
+        SchedulingResult advance = advance(room.makeForRetry(schedule, own), own);
+        if (!RoomNote.of(advance.schedule()).equals(RoomNote.of(schedule))) {
+            return Optional.of(CONFLICT_RETRY); // room was made, so the list of backups is stale
+        }
         Optional<Duration> left = removeFailed(schedule, own);
         Optional<Duration> again = retention.run(advance.schedule(), own);
         return earlier(advance.requeueAfter(), earlier(left, again));
@@ -185,7 +192,11 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
         ScheduleDecision decision = ScheduleDecision.of(timetable, state, now);
         return switch (decision.step()) {
             case ScheduleDecision.Step.Take(Instant time) ->
-                createBackup(schedule, ScheduleClient.newBackup(schedule, own, time), cursor, decision);
+                createBackup(
+                        room.make(schedule, own, time),
+                        ScheduleClient.newBackup(schedule, own, time),
+                        cursor,
+                        decision);
             case ScheduleDecision.Step.Idle(), ScheduleDecision.Step.Wait _ ->
                 new SchedulingResult(
                         resources.writeStatus(schedule, transitions.running(cursor, decision)), sleep(decision, now));

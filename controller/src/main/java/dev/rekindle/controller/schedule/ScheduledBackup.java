@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param locations its stored objects: the backup, then its copies
  * @param uncopied the error of each missing copy, by destination; empty text while the copy is in progress
  * @param obstacle the status message, if the backup is being deleted but is still stored
+ * @param foundFull when its last attempt found the store full, if another follows
  */
 record ScheduledBackup(
         ObservedMetadata metadata,
@@ -36,7 +37,8 @@ record ScheduledBackup(
         String destination,
         List<StoredLocation> locations,
         Map<String, String> uncopied,
-        Optional<String> obstacle) {
+        Optional<String> obstacle,
+        Optional<Instant> foundFull) {
 
     /**
      * The resource's metadata when it was read.
@@ -89,13 +91,18 @@ record ScheduledBackup(
                         .flatMap(one -> one.copies().stream())
                         .filter(copy -> copy.object() == null)
                         .collect(Collectors.toMap(CopyReport::destination, ScheduledBackup::describe)),
-                stage == Stage.DELETING ? status.map(EtcdBackupStatus::message) : Optional.empty());
+                stage == Stage.DELETING ? status.map(EtcdBackupStatus::message) : Optional.empty(),
+                VolumeRoom.foundFull(backup));
     }
 
     /** Returns the scheduled time, or the creation time if there is none. */
     static Instant scheduledTime(EtcdBackup backup) {
         return ScheduleLabels.takenBefore(backup)
                 .or(() -> ScheduleLabels.time(backup))
+                // A node creates the EtcdBackup afterwards, and in any order.
+                .or(() -> Optional.ofNullable(backup.getStatus())
+                        .filter(_ -> backup.getSpec().source().controlPlane() != null)
+                        .map(EtcdBackupStatus::startTime))
                 .orElseGet(() -> Instant.parse(backup.getMetadata().getCreationTimestamp()));
     }
 
@@ -199,7 +206,8 @@ record ScheduledBackup(
         }
 
         static Map<String, String> labels(ScheduleId schedule) {
-            return Map.of(MetadataKeys.SCHEDULE_LABEL, schedule.name(), MetadataKeys.SCHEDULE_UID_LABEL, schedule.uid());
+            return Map.of(
+                    MetadataKeys.SCHEDULE_LABEL, schedule.name(), MetadataKeys.SCHEDULE_UID_LABEL, schedule.uid());
         }
 
         /** Returns whether this schedule created the backup. */
@@ -218,7 +226,8 @@ record ScheduledBackup(
 
         /** Returns the UID of the schedule that created the backup, if any. */
         static Optional<String> uid(EtcdBackup backup) {
-            return Optional.ofNullable(backup.getMetadata().getLabels()).map(labels -> labels.get(MetadataKeys.SCHEDULE_UID_LABEL));
+            return Optional.ofNullable(backup.getMetadata().getLabels())
+                    .map(labels -> labels.get(MetadataKeys.SCHEDULE_UID_LABEL));
         }
 
         /** Returns an upper bound for the real time of a backup that was taken while the clock was ahead. */
@@ -235,7 +244,7 @@ record ScheduledBackup(
             return Optional.ofNullable(backup.getMetadata().getAnnotations()).map(all -> all.get(name));
         }
 
-        private static Optional<Instant> parsed(String text) {
+        static Optional<Instant> parsed(String text) {
             try {
                 return Optional.of(Instant.parse(text));
             } catch (DateTimeParseException e) {

@@ -1,17 +1,17 @@
 package dev.rekindle.controller.schedule;
 
-import java.util.Objects;
-import java.time.DateTimeException;
-import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.util.OptionalLong;
-import dev.rekindle.backup.retention.RetentionPolicy;
+import dev.rekindle.api.schedule.Retention;
+import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.api.schema.SizeText;
+import dev.rekindle.backup.retention.RetentionPolicy;
+import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import dev.rekindle.api.schedule.Retention;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** Converts the retention in a schedule's spec to a policy. The caller must honour {@code dryRun}. */
 public final class SpecRetention {

@@ -3,6 +3,7 @@ package dev.rekindle.controller.volume;
 import dev.rekindle.objectstore.DelegatingStore;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoredObject;
@@ -18,6 +19,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A volume that several namespaces write to, each in its own directory. The last quarter is reserved for namespaces
@@ -25,24 +27,52 @@ import java.util.Optional;
  * files, so backups without an EtcdBackup count too.
  */
 record SharedVolume(ObjectStore delegate, Path root) implements DelegatingStore {
+    /** What a namespace has, its equal share, and how much more it may write. */
+    private record Allowance(long own, long share, long left) {}
+
     private void requireSpace(ObjectKey key, long bytes) throws ObjectStoreException {
-        long free = root.toFile().getUsableSpace() - bytes;
-        if (free >= root.toFile().getTotalSpace() / 4) {
+        long free = root.toFile().getUsableSpace();
+        if (bytes <= unreserved(free)) {
             return;
         }
-        String namespace = key.value().replaceFirst("/.*", "");
+        String namespace = namespace(key.value());
+        Allowance allowance = allowance(namespace, free);
+        if (bytes > allowance.left()) {
+            throw new ObjectStoreException(
+                    ObjectStoreException.Kind.NO_SPACE,
+                    "no space is left for namespace " + namespace + ": it needs " + Sizes.of(allowance.own() + bytes)
+                            + ", its share of the volume is " + Sizes.of(allowance.share())
+                            + ", and the rest is reserved for other namespaces; delete some of its backups, or enlarge the volume");
+        }
+    }
+
+    @Override
+    public OptionalLong freeBytes(ObjectPrefix prefix) throws ObjectStoreException {
+        OptionalLong disk = delegate.freeBytes(prefix);
+        if (disk.isEmpty()) {
+            return disk;
+        }
+        long free = disk.getAsLong();
+        long allowed = Math.max(
+                unreserved(free), allowance(namespace(prefix.value()), free).left());
+        return OptionalLong.of(Math.min(free, allowed));
+    }
+
+    private long unreserved(long free) {
+        return free - root.toFile().getTotalSpace() / 4;
+    }
+
+    private Allowance allowance(String namespace, long free) throws ObjectStoreException {
         Map<String, Long> used = usedByNamespace();
-        long own = used.merge(namespace, bytes, Long::sum);
+        long own = used.computeIfAbsent(namespace, _ -> 0L);
         // The disk of a node holds other things too.
         long capacity = free + used.values().stream().mapToLong(Long::longValue).sum();
         long share = capacity / Math.max(2, used.size());
-        if (own > share && free < capacity / (used.size() == 1 ? 10 : 4)) {
-            throw new ObjectStoreException(
-                    ObjectStoreException.Kind.NO_SPACE,
-                    "no space is left for namespace " + namespace + ": it needs " + Sizes.of(own)
-                            + ", its share of the volume is " + Sizes.of(share)
-                            + ", and the rest is reserved for other namespaces; delete some of its backups, or enlarge the volume");
-        }
+        return new Allowance(own, share, Math.max(share - own, free - capacity / (used.size() == 1 ? 10 : 4)));
+    }
+
+    private static String namespace(String path) {
+        return path.replaceFirst("/.*", "");
     }
 
     private Map<String, Long> usedByNamespace() throws ObjectStoreException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.controller.kube.InformerCaches;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -87,6 +88,38 @@ class EventRecorderIT {
                 assertThat(event.getReason()).isEqualTo("LastRunFailed");
                 assertThat(event.getNote()).isEqualTo("hourly-2 failed");
             });
+        }
+    }
+
+    @Test
+    void reportsFullVolumeButNotOldBackupOfNode(KubernetesApi api, TestNamespace namespace) {
+        var watches = InformerCaches.create();
+        try (var events = new EventRecorder(api.client(), InstantSource.system())) {
+            events.observe(watches);
+            EtcdBackup old = Serialization.unmarshal(
+                    """
+                    apiVersion: rekindle.dev/v1alpha1
+                    kind: EtcdBackup
+                    metadata: {name: old, namespace: %s, uid: 8f3a9c1e, creationTimestamp: "2026-11-28T00:00:00Z"}
+                    spec: {source: {controlPlane: {}}, destination: {name: node}}
+                    status: {completionTime: "2026-11-27T00:00:00Z", %s
+                    """.formatted(
+                                    namespace.name(),
+                                    condition("Ready", "Completed", "stored").substring(1)),
+                    EtcdBackup.class);
+            String note = "at 2026-11-27T00:00:00Z the volume lacked 1 MB for a backup: retention deletes a";
+            EtcdBackupSchedule full = schedule(namespace, "a");
+            full.setStatus(Serialization.unmarshal(
+                    "retention: {plannedTime: '2026-11-27T00:00:00Z', notes: ['" + note + "']}",
+                    EtcdBackupScheduleStatus.class));
+
+            watches.backups().notifyListeners(new EtcdBackup(), old);
+            watches.schedules().notifyListeners(schedule(namespace, "a"), full);
+
+            Await.until("an Event", SOON, () -> !events(api, namespace.name()).isEmpty());
+            assertThat(events(api, namespace.name()))
+                    .extracting(Event::getType, Event::getReason, Event::getNote)
+                    .containsExactly(tuple("Warning", "StoreFull", note));
         }
     }
 

@@ -49,20 +49,24 @@ final class ScheduleFixture implements AutoCloseable {
     final ApiFixture site;
     final ManualClock clock;
     private final KubernetesApi api;
-    private final Install install;
+    final Install install;
     private final TemporaryDirectory directory = TemporaryDirectory.create("schedules");
     private final LoopbackPort unreachableUrl = LoopbackPort.reserve();
     private Optional<Operator> operator = Optional.empty();
     private Optional<BackupReconciler> backups = Optional.empty();
 
     ScheduleFixture(KubernetesApi api, TestNamespace namespace) {
+        this(api, namespace, Install.Pods.ofCluster(Optional.empty(), Map.of()));
+    }
+
+    ScheduleFixture(KubernetesApi api, TestNamespace namespace, Install.Pods pods) {
         this.api = api;
         this.site = ApiFixture.of(api, namespace);
         this.clock = new ManualClock(Instant.now().truncatedTo(ChronoUnit.SECONDS));
         this.install = new Install(
                 site.namespace(),
                 new Install.Directories(directory.directory("work"), Path.of("/no/token")),
-                Install.Pods.ofCluster(Optional.empty(), Map.of()),
+                pods,
                 AddressPolicy.Loopback.ALLOWED,
                 List.of());
     }

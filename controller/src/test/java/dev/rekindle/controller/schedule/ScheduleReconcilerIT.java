@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.backup.EtcdBackup;
+import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.controller.ApiFixture;
 import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -37,6 +38,30 @@ class ScheduleReconcilerIT {
     @AfterEach
     void end() {
         fixture.close();
+    }
+
+    @Test
+    void leavesControlPlaneToItsNodes() {
+        var client = fixture.site.client();
+        fixture.site.apply("apiVersion: v1\nkind: Namespace\nmetadata: {name: rekindle-nodes}");
+        fixture.site.apply("""
+                apiVersion: rekindle.dev/v1alpha1
+                kind: EtcdBackupSchedule
+                metadata: {name: control-plane, namespace: rekindle-nodes}
+                spec: {schedule: "@hourly", immediate: true, template: {source: {controlPlane: {}}, destination: {name: node}}}
+                """);
+        var schedule = client.resources(EtcdBackupSchedule.class)
+                .inNamespace("rekindle-nodes")
+                .withName("control-plane");
+        try {
+            var before = schedule.require().getStatus();
+
+            assertThat(fixture.controller(client).reconcileOnce("rekindle-nodes", "control-plane"))
+                    .isEmpty();
+            assertThat(schedule.require().getStatus()).isEqualTo(before);
+        } finally {
+            schedule.delete();
+        }
     }
 
     @Test

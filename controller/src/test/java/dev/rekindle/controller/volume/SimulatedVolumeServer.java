@@ -2,7 +2,9 @@ package dev.rekindle.controller.volume;
 
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Command;
 import dev.rekindle.testing.LoopbackPort;
+import dev.rekindle.testing.PrivateMount;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatusBuilder;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -28,7 +31,8 @@ public final class SimulatedVolumeServer implements AutoCloseable {
     private final LoopbackPort port = LoopbackPort.reserve();
     private final Path volume;
     private final Path credentials;
-    private Optional<VolumeServerProcess> process = Optional.empty();
+    private Optional<Runnable> stopProcess = Optional.empty();
+    private Optional<PrivateMount> mount = Optional.empty();
 
     private SimulatedVolumeServer(Path volume, Path credentials) {
         this.volume = volume;
@@ -72,12 +76,7 @@ public final class SimulatedVolumeServer implements AutoCloseable {
                 Files.write(
                         credentials.resolve(value.getKey()), Base64.getDecoder().decode(value.getValue()));
             }
-            process = Optional.of(VolumeServerProcess.start(
-                    volume,
-                    prefix,
-                    true,
-                    credentials,
-                    new InetSocketAddress(InetAddress.getLoopbackAddress(), port.number())));
+            start(volume.toString(), prefix, credentials.toString(), String.valueOf(port.number()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -96,10 +95,47 @@ public final class SimulatedVolumeServer implements AutoCloseable {
         client.resource(deployment).updateStatus();
     }
 
+    /** Limits the volume's size. The server then runs in a process of its own, which sees the mount. */
+    public void limitTo(long bytes) throws IOException {
+        mount = Optional.of(PrivateMount.tmpfs(volume, bytes));
+    }
+
+    private void start(String... arguments) throws IOException {
+        if (mount.isEmpty()) {
+            stopProcess = Optional.of(startHere(arguments)::close);
+            return;
+        }
+        Command java = Command.java()
+                .with(List.of(
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        getClass().getName()))
+                .with(List.of(arguments));
+        stopProcess = Optional.of(mount.get().inside(java).start()::close);
+        Await.until("the volume server to listen", SOON, () -> Files.exists(credentials.resolve("started")));
+    }
+
+    private static VolumeServerProcess startHere(String... arguments) throws IOException {
+        return VolumeServerProcess.start(
+                Path.of(arguments[0]),
+                arguments[1],
+                true,
+                Path.of(arguments[2]),
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[3])));
+    }
+
+    static void main(String[] arguments) throws IOException, InterruptedException {
+        try (var _ = startHere(arguments)) {
+            Files.createFile(Path.of(arguments[2], "started"));
+            Thread.currentThread().join();
+        }
+    }
+
     /** Simulates the loss of the pod. */
     public void stop() {
-        process.ifPresent(VolumeServerProcess::close);
-        process = Optional.empty();
+        stopProcess.ifPresent(Runnable::run);
+        stopProcess = Optional.empty();
     }
 
     /** Returns the served directory. */
@@ -110,6 +146,7 @@ public final class SimulatedVolumeServer implements AutoCloseable {
     @Override
     public void close() {
         stop();
+        mount.ifPresent(PrivateMount::close);
         port.close();
     }
 }

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -81,6 +82,21 @@ public final class FileStore implements ObjectStore {
     @Override
     public String location() {
         return root.toUri().toString();
+    }
+
+    @Override
+    public OptionalLong freeBytes(ObjectPrefix prefix) throws ObjectStoreException {
+        try {
+            // File reports an error as 0, and so do shares that have no size. Neither means full.
+            long free = root.toFile().getUsableSpace();
+            if (free > 0) {
+                return OptionalLong.of(free);
+            }
+            var disk = Files.getFileStore(root);
+            return disk.getTotalSpace() == 0 ? OptionalLong.empty() : OptionalLong.of(disk.getUsableSpace());
+        } catch (IOException e) {
+            throw FileErrors.explain("measure the free space of", root, e);
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.rekindle.objectstore.remote;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
@@ -25,6 +26,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The client of a {@link StoreServer}. */
 public final class RemoteStore implements ObjectStore {
@@ -138,6 +140,21 @@ public final class RemoteStore implements ObjectStore {
         Query query = Query.of("prefix", prefix.value()).with("seconds", String.valueOf(age.toSeconds()));
         return calls.sendForJson(new Call("sweep", "POST", "/sweep", query), JsonMessages.Swept.class)
                 .removed();
+    }
+
+    /**
+     * The room in one directory.
+     *
+     * @param freeBytes as {@link ObjectStore#freeBytes} returns it
+     * @param announcedBytes the expected size of the last upload that began there, even if it failed; 0 if unknown
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Room(@Nullable Long freeBytes, long announcedBytes) {}
+
+    /** Asks the server for the room in a directory. */
+    public Room room(ObjectPrefix directory) throws ObjectStoreException {
+        return calls.sendForJson(
+                new Call("measure the free space", "GET", "/room", Query.of("prefix", directory.value())), Room.class);
     }
 
     private StoredObject requireVersion(ObjectKey key, ObjectVersion version) throws ObjectStoreException {

@@ -19,18 +19,24 @@ import java.nio.channels.Channels;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Serves authenticated requests from a store. */
-record StoreRequestHandler(ObjectStore store, PendingUploads uploads, Semaphore pieces) {
+record StoreRequestHandler(ObjectStore store, PendingUploads uploads, Semaphore pieces, Map<String, Long> announced) {
+    /** Limits the directories whose last announced size is remembered. */
+    private static final int MAX_DIRECTORIES = 4096;
+
     /** The maximum number of upload chunks in memory. */
     private static final int MAX_BUFFERED_CHUNKS = 8;
 
     StoreRequestHandler(ObjectStore store, PendingUploads uploads) {
-        this(store, uploads, new Semaphore(MAX_BUFFERED_CHUNKS));
+        this(store, uploads, new Semaphore(MAX_BUFFERED_CHUNKS), new ConcurrentHashMap<>());
     }
 
     private static final int OK = 200;
@@ -63,6 +69,10 @@ record StoreRequestHandler(ObjectStore store, PendingUploads uploads, Semaphore 
                 var metadata = new Metadata(query.required("type"), query.withPrefixRemoved("meta-"));
                 long expected = query.number("expected");
                 ObjectKey key = key(query);
+                if (announced.size() >= MAX_DIRECTORIES) {
+                    announced.clear();
+                }
+                announced.put(key.value().substring(0, key.value().lastIndexOf('/') + 1), expected);
                 sendJson(
                         exchange,
                         new JsonMessages.UploadStarted(uploads.start(() -> store.create(key, metadata, expected))));
@@ -80,6 +90,14 @@ record StoreRequestHandler(ObjectStore store, PendingUploads uploads, Semaphore 
                         exchange,
                         JsonMessages.Stored.of(uploads.complete(
                                 query.required("id"), query.number("size"), query.required("crc32c"))));
+            case "GET /room" -> {
+                OptionalLong free = store.freeBytes(prefix(query));
+                sendJson(
+                        exchange,
+                        new RemoteStore.Room(
+                                free.isPresent() ? free.getAsLong() : null,
+                                announced.getOrDefault(prefix(query).value(), 0L)));
+            }
             case "POST /probe" ->
                 sendJson(
                         exchange,

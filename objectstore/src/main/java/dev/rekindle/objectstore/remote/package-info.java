@@ -11,6 +11,7 @@
  * DELETE /object?key&amp;version          deletes it
  * GET    /head?key                    describes the object
  * GET    /list?prefix[&amp;token]          lists a page
+ * GET    /room?prefix                 reports the free space
  * POST   /uploads?key&amp;type&amp;expected[&amp;meta-NAME...]   starts an upload, returns its ID
  * PUT    /uploads?id&amp;offset           appends bytes, {@value dev.rekindle.objectstore.remote.StoreServer#PIECE} at most
  * POST   /complete?id&amp;size&amp;crc32c      publishes it, if it has this size and checksum
