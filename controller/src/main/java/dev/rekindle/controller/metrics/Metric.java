@@ -118,8 +118,7 @@ public enum Metric {
             "Always 1; policy is the EtcdBackupPolicy that manages the schedule, if any.",
             LabelNames.SCHEDULE,
             "cron,time_zone,storage,destination,policy"),
-    SCHEDULE_LABELS(
-            "etcd_backup_schedule_labels", "Always 1; has the schedule's labels as label_NAME.", LabelNames.SCHEDULE),
+    SCHEDULE_LABELS("etcd_backup_schedule_labels", "Always 1; has its labels as label_NAME.", LabelNames.SCHEDULE),
 
     NODE_REPORTED(
             "etcd_backup_node_last_report_timestamp_seconds",
@@ -338,7 +337,6 @@ public enum Metric {
         return text;
     }
 
-    /** Shared label sets. */
     private static final class LabelNames {
         static final String SCHEDULE = "namespace,schedule,cluster";
         static final String NODE = SCHEDULE + ",node";
