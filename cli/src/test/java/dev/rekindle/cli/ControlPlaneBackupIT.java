@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rekindle.cli.EtcdHosts.Host;
+import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.Command;
+import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Etcdutl;
+import dev.rekindle.testing.MemberPlan;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -180,7 +184,7 @@ class ControlPlaneBackupIT {
             assertThat(names(pair.get(1)))
                     .contains("static-pod-resources/etcd-pod-7/etcd-pod.yaml")
                     .noneMatch(name -> name.contains("pod-8"));
-            assertRestorable(pair.getFirst());
+            assertRestorable(pair.getFirst(), "--bump-revision=1000", "--mark-compacted");
         }
     }
 
@@ -234,16 +238,22 @@ class ControlPlaneBackupIT {
         Files.writeString(file, text);
     }
 
-    private static void assertRestorable(Path snapshot) {
-        Command.of(
-                        EtcdVersion.V3_6.binaries().etcdutl().orElseThrow(),
-                        "snapshot",
-                        "restore",
-                        snapshot.toString(),
-                        "--data-dir",
-                        snapshot + ".etcd")
-                .run()
-                .orFail();
+    /** Restores it as the distributions do. etcd must start at a bumped revision, with the keys and without their history. */
+    private static void assertRestorable(Path snapshot, String... flags) {
+        Path data = Path.of(snapshot + ".etcd");
+        Etcdutl etcdutl = Etcdutl.of(EtcdVersion.V3_6);
+        assertThat(etcdutl.snapshotStatus(snapshot).revision()).isGreaterThan(1_000_000_000);
+        try (ClusterPlan plan = ClusterPlan.loopback(1)) {
+            MemberPlan member = plan.members().getFirst();
+            etcdutl.snapshotRestore(snapshot, data, plan, member, flags).orFail();
+            try (EtcdProcess etcd =
+                    EtcdProcess.of(EtcdVersion.V3_6).plan(member).dataDir(data).start()) {
+                String key = "/registry/secrets/a/rotated";
+                assertThat(etcd.api().revision()).isGreaterThan(1_000_000_000);
+                assertThat(etcd.etcdctl().run("get", key).out()).contains(":new:");
+                assertThat(etcd.etcdctl().run("get", key, "--rev=2").err()).contains("compacted");
+            }
+        }
     }
 
     private static List<String> names(Path archive) {

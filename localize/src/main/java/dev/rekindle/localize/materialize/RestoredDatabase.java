@@ -71,12 +71,23 @@ public final class RestoredDatabase {
             throws IOException, UsageException {
         RestoredDatabase restored = new RestoredDatabase(database);
         restored.putMembers(cluster);
-        restored.putMeta(cluster, bump);
+        restored.putMeta(
+                List.of(
+                        LeafEntry.value(CONSISTENT_INDEX, bigEndian(RestoredWal.lastIndex(cluster))),
+                        LeafEntry.value(TERM, bigEndian(RestoredWal.TERM))),
+                bump);
         restored.clearAlarms();
         restored.cancelDowngrade();
         if (password.isPresent()) {
             restored.putPassword(password.get());
         }
+        return restored.finish();
+    }
+
+    /** Computes an edit that only bumps the revision, for a snapshot that another tool restores. */
+    public static DatabaseEdit bump(BboltFile database, RevisionBump bump) throws IOException {
+        RestoredDatabase restored = new RestoredDatabase(database);
+        restored.putMeta(List.of(), Optional.of(bump));
         return restored.finish();
     }
 
@@ -108,13 +119,14 @@ public final class RestoredDatabase {
         }
     }
 
-    private void putMeta(ClusterIdentity cluster, Optional<RevisionBump> bump) throws IOException {
+    private void putMeta(List<LeafEntry> changed, Optional<RevisionBump> bump) throws IOException {
         Optional<Bucket> meta = bucket(META);
         BucketEntries rows = meta.isPresent()
                 ? BucketEntries.read(meta.get(), "bucket " + META, LeafEntry.Kind.VALUE)
                 : new BucketEntries("bucket " + META);
-        rows.put(LeafEntry.value(CONSISTENT_INDEX, bigEndian(RestoredWal.lastIndex(cluster))));
-        rows.put(LeafEntry.value(TERM, bigEndian(RestoredWal.TERM)));
+        for (LeafEntry row : changed) {
+            rows.put(row);
+        }
         if (bump.isPresent()) {
             byte[] revision = RevisionRow.bytes(bumped(rows, bump.get()));
             rows.put(LeafEntry.value(SCHEDULED_COMPACTION, revision));

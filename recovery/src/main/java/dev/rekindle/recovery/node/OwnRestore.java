@@ -1,17 +1,27 @@
 package dev.rekindle.recovery.node;
 
 import dev.rekindle.backup.catalogue.CatalogueEntry;
+import dev.rekindle.bbolt.BboltFile;
 import dev.rekindle.common.text.ShellWord;
 import dev.rekindle.localize.disk.DiskFile;
 import dev.rekindle.localize.disk.PosixDisk;
+import dev.rekindle.localize.materialize.DatabaseEdit;
+import dev.rekindle.localize.materialize.DatabaseWrite;
+import dev.rekindle.localize.materialize.RestoredDatabase;
+import dev.rekindle.localize.materialize.RevisionBump;
 import dev.rekindle.recovery.controlplane.Distribution;
 import dev.rekindle.recovery.controlplane.DurableFiles;
 import dev.rekindle.recovery.controlplane.FileArchive;
 import dev.rekindle.recovery.controlplane.NodeRoot;
 import dev.rekindle.recovery.failure.CommandFailedException;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -51,6 +61,7 @@ record OwnRestore(BackupSource backups, CatalogueEntry entry, Path directory) {
                     NodeUser.Consent.NONE)) {
                 return NodeOutcome.DRY_RUN;
             }
+            bumpRevision(staged);
             List<String> commands = switch (distribution) {
                 case K3S -> rancher(staged, files, "k3s", "k3s");
                 case RKE2 -> rancher(staged, files, "rke2", "rke2-server");
@@ -74,6 +85,35 @@ record OwnRestore(BackupSource backups, CatalogueEntry entry, Path directory) {
         } finally {
             Files.deleteIfExists(staged);
             boolean _ = new PosixDisk().deleteIfEmpty(directory);
+        }
+    }
+
+    /** Writes the bump into the snapshot, since most of these restores have none. They check its trailing SHA-256. */
+    private void bumpRevision(Path snapshot) throws IOException {
+        long revision = BackupSource.manifest(entry).snapshot().bootRevision();
+        long highest = backups.memberships().stream()
+                .mapToLong(ClusterSituation.Membership::revision)
+                .reduce(revision, Math::max);
+        DatabaseEdit edit;
+        try (BboltFile database = BboltFile.open(snapshot)) {
+            edit = RestoredDatabase.bump(
+                    database, new RevisionBump(SnapshotRestore.bumpedRevision(highest, entry) - revision));
+        }
+        try (DiskFile file = new PosixDisk().open(snapshot)) {
+            for (DatabaseWrite write : edit.writes()) {
+                file.write(write.bytes(), write.offset());
+            }
+            file.truncate(edit.length());
+            file.write(ByteBuffer.wrap(sha256(snapshot)), edit.length());
+        }
+    }
+
+    private static byte[] sha256(Path file) throws IOException {
+        try (var out = new DigestOutputStream(OutputStream.nullOutputStream(), MessageDigest.getInstance("SHA-256"))) {
+            Files.copy(file, out);
+            return out.getMessageDigest().digest();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("SHA-256 is unavailable", e);
         }
     }
 

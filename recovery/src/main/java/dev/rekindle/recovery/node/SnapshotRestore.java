@@ -33,7 +33,7 @@ record SnapshotRestore(
         Machine machine,
         MemberProbe probe,
         ClusterSituation cluster) {
-    /** Exceeds what any cluster writes between two backups. */
+    /** Exceeds what any cluster writes between two backups. The controller recognizes a restore by it. */
     private static final long BUMP = 1_000_000_000;
 
     /** Returns the journal of the replaced member, or empty after a dry run. */
@@ -43,9 +43,7 @@ record SnapshotRestore(
         CatalogueEntry entry = backups.chosen();
         Manifest manifest = BackupSource.manifest(entry);
         long revision = manifest.snapshot().bootRevision();
-        // The age stands in for the revisions of an earlier restore that left no backup: no etcd averages 1,000 writes
-        // a second.
-        long bumped = cluster.highestRevision() + BUMP + age(entry).toMillis();
+        long bumped = bumpedRevision(cluster.highestRevision(), entry);
         var ticket = new JoinTicket(
                 Machine.newToken(),
                 manifest.plain().sha256(),
@@ -280,6 +278,11 @@ record SnapshotRestore(
                     + " must never start with their old disks.");
         }
         return plan;
+    }
+
+    /** The age stands in for the revisions of an earlier restore that left no backup: no etcd averages 1,000 writes a second. */
+    static long bumpedRevision(long highest, CatalogueEntry entry) {
+        return highest + BUMP + age(entry).toMillis();
     }
 
     private static Duration age(CatalogueEntry entry) {
