@@ -1,6 +1,7 @@
 package dev.rekindle.controller.discovery;
 
 import dev.rekindle.backup.BackupKeys;
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.controller.discovery.DiscoveryScan.SkipMessages;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.StoreProbe;
@@ -72,6 +73,7 @@ final class NewestSnapshots {
                 || BackupKeys.isSignature(key)
                 || BackupKeys.isOfADrill(key)
                 || BackupKeys.isBeforeRestore(key)
+                || key.value().startsWith(ControlPlaneNames.COPY_PREFIX)
                 || StoreProbe.isOfAProbe(key)) {
             return;
         }

@@ -59,6 +59,9 @@ record RecreatedBackup(String destination, ObjectKey key, Manifest manifest, Opt
 
     /** Returns why no EtcdBackup can be created, if so. */
     Optional<String> skipReason() {
+        if (manifest.controlPlane().isPresent()) {
+            return Optional.of("it is a backup of a control plane; restore it with rekindle node restore");
+        }
         Manifest.Subject subject = manifest.backup();
         if (subject.name().isEmpty()
                 || subject.namespace().isEmpty()

@@ -206,6 +206,7 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
                             entry.get().explanation());
                 }
                 if (!(entry.get().state() instanceof BackupState.Complete(var manifest))
+                        || manifest.controlPlane().isPresent()
                         || !manifest.backup().uid().equals(Optional.of(DiscoveryLabels.writer(backup)))) {
                     return invalid(
                             Layer.MANIFEST,

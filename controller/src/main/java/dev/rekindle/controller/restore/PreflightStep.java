@@ -12,6 +12,7 @@ import dev.rekindle.api.restore.RestoreSource;
 import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.controller.kube.UnknownEnumValues;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
+import dev.rekindle.controller.restore.source.ControlPlaneRefusal;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft.AftermathReports;
 import dev.rekindle.controller.restore.state.RestoreStatusStore;
@@ -71,6 +72,14 @@ final class PreflightStep {
     }
 
     private void runPreflight(EtcdRestore restore, RestoreStatusDraft draft) {
+        if (restore.getSpec().target().controlPlane() != null) {
+            draft.finish(
+                    RestorePhase.REFUSED,
+                    Reason.BAD_REQUEST,
+                    "nothing was touched; the API server stops while its own etcd is restored, so an EtcdRestore cannot do that. Instead, "
+                            + ControlPlaneRefusal.ADVICE);
+            return;
+        }
         try {
             UnknownEnumValues.requireKnownSpec(restore);
         } catch (ProblemException e) {

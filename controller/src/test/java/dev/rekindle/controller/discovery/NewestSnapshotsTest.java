@@ -35,6 +35,18 @@ class NewestSnapshotsTest {
     }
 
     @Test
+    void ignoresCopiesOfTheControlPlane() {
+        var notes = new SkipMessages();
+        var newest = new NewestSnapshots(1, _ -> true, notes);
+
+        add(newest, "control_plane/m1/backup-20261101T000000Z.db.gz.enc");
+        add(newest, "control_plane/m1/backup-20261101T000000Z.files.tar.gz.enc");
+
+        assertThat(newest.listed() + newest.foreign() + newest.elsewhere()).isZero();
+        assertThat(notes.all()).isEmpty();
+    }
+
+    @Test
     void limitsEtcdsPerNamespace() {
         var newest = new NewestSnapshots(1, 5000, _ -> true, new SkipMessages());
         for (int i = 0; i < 1200; i++) {

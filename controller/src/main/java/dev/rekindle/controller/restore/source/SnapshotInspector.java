@@ -76,6 +76,7 @@ final class SnapshotInspector {
     }
 
     InspectedObject inspect() throws ProblemException, IOException {
+        ControlPlaneRefusal.check(requested.key());
         ObjectKey key = key();
         CatalogueEntry entry = new CatalogueReader(destination.store(), destination.verifier())
                 .readOne(key)
@@ -86,6 +87,9 @@ final class SnapshotInspector {
             throw problem(Reason.SIGNATURE_INVALID, reason + "; find the cause before you restore it");
         }
         Optional<Manifest> manifest = manifest(entry);
+        if (manifest.flatMap(Manifest::controlPlane).isPresent()) {
+            throw ControlPlaneRefusal.of("object " + key);
+        }
         if (manifest.isPresent()) {
             requireMatchingManifest(manifest.get());
             destination.dataKey(manifest.get());

@@ -113,6 +113,7 @@ final class SourceLookup {
                     "there is no EtcdBackup/" + name + " in namespace " + namespace
                             + "; kubectl get etcdbackups.rekindle.dev lists them" + OTHER_NAMESPACE_HINT);
         }
+        ControlPlaneRefusal.check(backup);
         Optional<RequestedObject> stored = stored(backup);
         if (stored.isPresent()) {
             String from = reference.from();
@@ -154,6 +155,9 @@ final class SourceLookup {
         List<EtcdBackup> eligible =
                 eligible(namespace, latest, restored).sorted(NEWEST_FIRST).toList();
         Optional<EtcdBackup> newest = eligible.stream().findFirst();
+        if (newest.isPresent()) {
+            ControlPlaneRefusal.check(newest.get());
+        }
         Optional<String> cluster = Optional.ofNullable(latest.cluster())
                 .or(() -> newest.map(backup -> backup.getStatus().cluster()));
         if (cluster.isPresent()) {

@@ -7,6 +7,7 @@ import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.RestoreTarget;
 import dev.rekindle.api.restore.Role;
 import dev.rekindle.api.restore.StatedSettings;
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -104,6 +105,9 @@ public final class Targets {
         if (target.statefulSet() != null) {
             return new TargetReference(
                     "apps/v1", "StatefulSet", namespace, target.statefulSet().name());
+        }
+        if (target.controlPlane() != null) {
+            return new TargetReference(restore.getApiVersion(), "ControlPlane", namespace, ControlPlaneNames.ETCD);
         }
         return Optional.ofNullable(target.owner())
                 .map(owner -> new TargetReference(owner.apiVersion(), owner.kind(), namespace, owner.name()))

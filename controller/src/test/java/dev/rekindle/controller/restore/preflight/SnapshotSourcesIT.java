@@ -11,6 +11,7 @@ import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.destination.DiscoveryReport;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.backup.manifest.ControlPlane;
 import dev.rekindle.controller.backup.DiscoveryLabels;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.status.ProblemException;
@@ -119,6 +120,18 @@ class SnapshotSourcesIT {
         put("elsewhere/saved.db.enc", new byte[8192]);
 
         assertThat(refusal("elsewhere/saved.db.enc", ", manifest: Optional")).isEqualTo(Reason.MANIFEST_NOT_FOUND);
+    }
+
+    @Test
+    void refusesBackupsOfTheControlPlane() {
+        var plane = new ControlPlane(
+                "kubeadm", Optional.empty(), "m1", Optional.empty(), Optional.empty(), Optional.empty());
+        StoredObjectReport moved = fixture.storeSnapshot(
+                "etcd", "moved", SNAPSHOT, manifest -> manifest.withControlPlane(Optional.of(plane)));
+
+        assertThat(refusal(moved.key(), "")).isEqualTo(Reason.BAD_REQUEST);
+        assertThat(refusal("control_plane/m1/a.db", ", manifest: Optional")).isEqualTo(Reason.BAD_REQUEST);
+        assertThat(refusal("prod/control_plane/m1/a.db", "")).isEqualTo(Reason.BAD_REQUEST);
     }
 
     @Test
