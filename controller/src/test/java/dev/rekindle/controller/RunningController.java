@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The whole controller in this process, with shorter waits. */
-final class RunningController implements AutoCloseable {
+public final class RunningController implements AutoCloseable {
     /** A loopback address in {@code REKINDLE_DENIED_NETWORKS}. */
     static final String DENIED = "127.254.254.254";
 
@@ -122,7 +122,7 @@ final class RunningController implements AutoCloseable {
     }
 
     /** The same with so many backups at a time. */
-    static RunningController start(KubernetesApi api, String namespace, int concurrency) {
+    public static RunningController start(KubernetesApi api, String namespace, int concurrency) {
         return start(api, namespace, Options.DEFAULT.withConcurrency(concurrency));
     }
 

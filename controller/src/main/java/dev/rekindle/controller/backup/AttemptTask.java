@@ -88,7 +88,10 @@ abstract sealed class AttemptTask implements Task permits BackupTask, CopyTask {
 
     private Optional<EtcdBackup> claim() {
         Optional<EtcdBackup> live = services.statuses().live(id);
-        if (live.isEmpty() || cancellation().isPresent() || !mayStart(live.get())) {
+        if (live.isEmpty()
+                || cancellation().isPresent()
+                || !mayStart(live.get())
+                || services.statuses().isRevived(live.get())) {
             return Optional.empty();
         }
         services.statuses().setFinalizer(live.get(), true);

@@ -7,6 +7,7 @@ import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.controller.backup.BackupExecutor.Task;
 import dev.rekindle.controller.backup.BackupStatuses.BackupId;
 import dev.rekindle.controller.destination.Destinations;
+import dev.rekindle.controller.kube.ControlPlaneRestores;
 import dev.rekindle.controller.kube.Install;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -73,6 +74,10 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
 
     @Override
     public UpdateControl<EtcdBackup> reconcile(EtcdBackup cached, Context<EtcdBackup> context) {
+        if (cached.getSpec().source().controlPlane() != null) {
+            // Its node takes, copies and deletes it.
+            return UpdateControl.noUpdate();
+        }
         BackupId id = BackupId.of(cached);
         Optional<EtcdBackup> live = services.statuses().live(id);
         // The cached object may predate the end of the attempt that triggered this call.
@@ -85,6 +90,10 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
             }
             return UpdateControl.noUpdate();
         }
+        if (services.statuses().isRevived(live.get())) {
+            endRevived(id, live.get());
+            return requeue(Optional.of(SHORT_REQUEUE));
+        }
         if (live.get().getMetadata().getDeletionTimestamp() != null) {
             return requeue(delete(id, live.get()));
         }
@@ -95,6 +104,29 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
             return UpdateControl.noUpdate();
         }
         return requeue(next(id, live.get()));
+    }
+
+    /** A deletion leaves the stores alone, because the user may have set {@code Retain} after the control plane's backup. */
+    private void endRevived(BackupId id, EtcdBackup live) {
+        if (live.isMarkedForDeletion()) {
+            LOG.atWarn()
+                    .addKeyValue("backup", id)
+                    .log("the deletion keeps what is stored: {}", ControlPlaneRestores.CAUSE);
+            services.statuses().setFinalizer(live, false);
+        } else {
+            String message =
+                    ControlPlaneRestores.CAUSE + ", so it does not run again; create another EtcdBackup if needed";
+            services.statuses()
+                    .write(
+                            id,
+                            now -> Boolean.TRUE.equals(BackupStatuses.of(now).terminal())
+                                    ? now
+                                    : services.transitions(now).failed(Reason.INTERRUPTED, message));
+        }
+        executor.cancel(id, Task.CancelReason.TAKEN_OVER);
+        if (live.getSpec().execution() == Execution.JOB) {
+            jobs.end(live);
+        }
     }
 
     private Optional<Duration> next(BackupId id, EtcdBackup live) {

@@ -3,20 +3,16 @@ package dev.rekindle.controller.backup;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.common.names.MetadataKeys;
+import dev.rekindle.controller.kube.ControlPlaneRestores;
+import dev.rekindle.controller.kube.FinalizerPatch;
 import dev.rekindle.controller.kube.StatusWriter;
 import dev.rekindle.controller.status.Conditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.net.HttpURLConnection;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -98,7 +94,7 @@ final class BackupStatuses {
         Optional<EtcdBackup> live = Optional.of(read);
         for (int i = 1; live.isPresent() && live.get().hasFinalizer(MetadataKeys.BACKUP_FINALIZER) != present; i++) {
             try {
-                change(live.get(), present);
+                FinalizerPatch.apply(client, live.get(), MetadataKeys.BACKUP_FINALIZER, present);
                 return;
             } catch (KubernetesClientException e) {
                 if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
@@ -112,20 +108,12 @@ final class BackupStatuses {
         }
     }
 
-    private void change(EtcdBackup live, boolean present) {
-        var finalizers = new ArrayList<>(live.getMetadata().getFinalizers());
-        if (present) {
-            finalizers.add(MetadataKeys.BACKUP_FINALIZER);
-        } else {
-            finalizers.removeIf(MetadataKeys.BACKUP_FINALIZER::equals);
-        }
-        String patch = Serialization.asJson(Map.of(
-                "metadata",
-                Map.of(
-                        "finalizers", List.copyOf(finalizers),
-                        "resourceVersion", live.getMetadata().getResourceVersion(),
-                        "uid", live.getMetadata().getUid())));
-        resource(BackupId.of(live)).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+    /** Returns whether a restore of the control plane has brought the backup back while it ran or was being deleted. */
+    boolean isRevived(EtcdBackup live) {
+        boolean isUnfinished = live.isMarkedForDeletion()
+                ? live.hasFinalizer(MetadataKeys.BACKUP_FINALIZER)
+                : !Boolean.TRUE.equals(of(live).terminal()) && !DiscoveryLabels.awaitsStatus(live);
+        return isUnfinished && ControlPlaneRestores.predates(client, live);
     }
 
     private Resource<EtcdBackup> resource(BackupId id) {

@@ -48,9 +48,20 @@ public record InformerCaches(
         private final TrimmingItemStore<R> store = new TrimmingItemStore<>();
         private final List<BiConsumer<R, R>> listeners = new CopyOnWriteArrayList<>();
 
-        /** Makes this the cache of one controller. */
+        /** Makes this the cache of one controller, which does not reconcile updates of the status. */
         public void configure(ControllerConfigurationOverrider<R> controller) {
-            configure(controller, (_, _) -> true);
+            controller.withGenerationAware(false);
+            configure(controller, InformerCache::needsReconcile);
+        }
+
+        /** Unlike the framework's filter, also passes an object that a restore of the control plane has set back. */
+        private static boolean needsReconcile(HasMetadata now, HasMetadata before) {
+            ObjectMeta current = now.getMetadata();
+            ObjectMeta old = before.getMetadata();
+            return !current.getGeneration().equals(old.getGeneration())
+                    || !current.getUid().equals(old.getUid())
+                    || ControlPlaneRestores.distance(old.getResourceVersion(), current.getResourceVersion()) < 0
+                    || ControlPlaneRestores.isBetween(old.getResourceVersion(), current.getResourceVersion());
         }
 
         /** Makes this the cache of one controller, which reconciles only the updates (new, old) that pass the filter. */

@@ -1,7 +1,6 @@
 package dev.rekindle.controller.restore;
 
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.common.ticket.TicketFile;
 import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
 import dev.rekindle.controller.restore.injection.TicketSecret.TicketProvider;
@@ -64,11 +63,11 @@ public final class RestoreModule implements AutoCloseable {
         return reconciler;
     }
 
-    /** Sets the names and unlimited retries, because restores often run while the API server is unhealthy. */
+    /** Sets the name and unlimited retries, because restores often run while the API server is unhealthy. */
     public static void configure(ControllerConfigurationOverrider<EtcdRestore> overrider) {
         overrider
                 .withName("etcdrestore")
-                .withFinalizer(MetadataKeys.RESTORE_FINALIZER)
+                .withTriggerReconcilerOnAllEvents(true)
                 .withRetry(new GenericRetry()
                         .withoutMaxAttempts()
                         .setInitialInterval(FIRST_RETRY_MILLIS)

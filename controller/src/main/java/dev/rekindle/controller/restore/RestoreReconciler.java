@@ -1,6 +1,7 @@
 package dev.rekindle.controller.restore;
 
 import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.controller.kube.NamespaceLimit;
 import dev.rekindle.controller.restore.machine.RestoreStateMachine;
 import dev.rekindle.controller.restore.state.RestoreStatusStore;
@@ -8,9 +9,7 @@ import dev.rekindle.controller.restore.target.Targets;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
@@ -22,8 +21,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Reconciles {@link EtcdRestore} objects. The finalizer ensures that no lock, injection or ticket is left behind. */
-public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner<EtcdRestore> {
+/**
+ * Reconciles {@link EtcdRestore} objects. The finalizer ensures that no lock, injection or ticket is left behind. JOSDK
+ * would add it before the first reconcile, and so hide that an object is from before a restore of the control plane.
+ */
+public final class RestoreReconciler implements Reconciler<EtcdRestore> {
 
     /** The reconcile interval for a restore that a later release started. */
     private static final Duration UNSUPPORTED_RETRY = Duration.ofMinutes(5);
@@ -58,7 +60,7 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
     @Override
     public UpdateControl<EtcdRestore> reconcile(EtcdRestore cached, Context<EtcdRestore> context)
             throws InterruptedException {
-        return (hasToken(cached) ? started : preflights)
+        return (hasToken(cached) || cached.isMarkedForDeletion() ? started : preflights)
                 .tryRun(cached, () -> reconcileLive(cached, context))
                 .orElseGet(() -> UpdateControl.<EtcdRestore>noUpdate().rescheduleAfter(BUSY_RETRY));
     }
@@ -67,7 +69,9 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
             throws InterruptedException {
         Optional<EtcdRestore> live = live(cached);
         UpdateControl<EtcdRestore> control = UpdateControl.noUpdate();
-        if (live.isPresent()) {
+        if (live.filter(EtcdRestore::isMarkedForDeletion).isPresent()) {
+            delete(live.get(), context.getClient()).ifPresent(control::rescheduleAfter);
+        } else if (live.isPresent()) {
             Optional<Duration> delay = advance(live.get());
             delay.ifPresent(control::rescheduleAfter);
             // The restore has just started or ended, which decides whether the others of its etcd can be undone.
@@ -89,20 +93,28 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
                 .forEach(other -> podEvents.propagateEvent(ResourceID.fromResource(other)));
     }
 
-    @Override
-    public DeleteControl cleanup(EtcdRestore cached, Context<EtcdRestore> context) throws InterruptedException {
+    private Optional<Duration> delete(EtcdRestore restore, KubernetesClient client) throws InterruptedException {
         try {
-            return started.tryRun(cached, () -> cleanUpLive(cached))
-                    .orElseGet(() -> DeleteControl.noFinalizerRemoval().rescheduleAfter(BUSY_RETRY));
+            if (hasToken(restore) && restore.hasFinalizer(MetadataKeys.RESTORE_FINALIZER)) {
+                Optional<Duration> delay =
+                        stateMachine.endIfRevived(restore) ? Optional.empty() : stateMachine.advance(restore);
+                if (delay.isPresent()) {
+                    return delay;
+                }
+                stateMachine.cleanup(restore);
+            }
         } catch (KubernetesClientException e) {
             // Deleting a namespace may remove the controller's permissions first. It also deletes everything the
             // restore left.
-            if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
-                    && isTerminating(context.getClient(), cached.getMetadata().getNamespace())) {
-                return DeleteControl.defaultDelete();
+            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN
+                    || !isTerminating(client, restore.getMetadata().getNamespace())) {
+                throw e;
             }
-            throw e;
         }
+        Optional<EtcdRestore> live = live(restore).filter(EtcdRestore::isMarkedForDeletion);
+        return live.isEmpty() || statuses.setFinalizer(live.get(), false).isPresent()
+                ? Optional.empty()
+                : Optional.of(BUSY_RETRY);
     }
 
     private static boolean isTerminating(KubernetesClient client, String namespace) {
@@ -110,20 +122,15 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
         return found == null || found.getMetadata().getDeletionTimestamp() != null;
     }
 
-    private DeleteControl cleanUpLive(EtcdRestore cached) throws InterruptedException {
-        Optional<EtcdRestore> live = live(cached);
-        if (live.isEmpty() || !hasToken(live.get())) {
-            return DeleteControl.defaultDelete();
+    private Optional<Duration> advance(EtcdRestore read) throws InterruptedException {
+        if (stateMachine.endIfRevived(read)) {
+            return Optional.of(Duration.ZERO);
         }
-        Optional<Duration> delay = stateMachine.advance(live.get());
-        if (delay.isPresent()) {
-            return DeleteControl.noFinalizerRemoval().rescheduleAfter(delay.get());
+        Optional<EtcdRestore> held = statuses.setFinalizer(read, true);
+        if (held.isEmpty()) {
+            return Optional.of(BUSY_RETRY);
         }
-        stateMachine.cleanup(live.get());
-        return DeleteControl.defaultDelete();
-    }
-
-    private Optional<Duration> advance(EtcdRestore restore) throws InterruptedException {
+        EtcdRestore restore = held.get();
         if (RestoreStatusStore.isTerminal(restore)) {
             return hasUnknownValues(restore) ? Optional.empty() : stateMachine.reconcileEnded(restore);
         }

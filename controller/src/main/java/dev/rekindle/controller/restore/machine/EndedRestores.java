@@ -61,7 +61,7 @@ final class EndedRestores {
      * etcd days later.
      */
     boolean enforceDeadline(EtcdRestore restore, RestoreStatusDraft draft, String observed) {
-        boolean isOpen = UndoStep.isPending(restore, draft) || isDeletionOpen(restore, draft);
+        boolean isOpen = hasOpenRequest(restore, draft);
         boolean isOverdue = isOpen && draft.isStepOlderThan(TIMEOUT);
         if (isOverdue) {
             refuseAll(restore, draft, "there was no result within " + TIMEOUT.toMinutes() + " minutes: " + observed);
@@ -72,6 +72,19 @@ final class EndedRestores {
             draft.endStep();
         }
         return isOverdue;
+    }
+
+    /** Stops and refuses the open requests. */
+    void abandon(EtcdRestore restore, RestoreStatusDraft draft, String cause) {
+        if (draft.status().token() != null) {
+            pods.remove(restore);
+        }
+        refuseAll(restore, draft, cause);
+        draft.endStep();
+    }
+
+    static boolean hasOpenRequest(EtcdRestore restore, RestoreStatusDraft draft) {
+        return UndoStep.isPending(restore, draft) || isDeletionOpen(restore, draft);
     }
 
     private static boolean isDeletionOpen(EtcdRestore restore, RestoreStatusDraft draft) {
@@ -133,7 +146,7 @@ final class EndedRestores {
         return isDeleting;
     }
 
-    private void refuseAll(EtcdRestore restore, RestoreStatusDraft draft, String cause) {
+    void refuseAll(EtcdRestore restore, RestoreStatusDraft draft, String cause) {
         if (isDeletionOpen(restore, draft)) {
             deletion.refuse(draft, cause);
         }

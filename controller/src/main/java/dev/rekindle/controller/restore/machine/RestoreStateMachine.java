@@ -73,6 +73,7 @@ public final class RestoreStateMachine {
     private final AbortStep abort;
     private final UndoStep undo;
     private final EndedRestores ended;
+    private final RevivedRestores revived;
     private final RestoreCleanup cleanup;
     private final StopClientsStep clients;
     private final CozystackMemberIds memberIds;
@@ -142,9 +143,15 @@ public final class RestoreStateMachine {
         this.undo = new UndoStep(locks, archives, etcd, clock);
         this.ended = new EndedRestores(
                 client, archives, observer, undo, new DeleteArchivesStep(archives, backup, etcd, clock));
+        this.revived = new RevivedRestores(client, observer, cleanup, ended, clock);
         this.observer = observer;
         this.statuses = new RestoreStatusStore(client);
         this.clock = clock;
+    }
+
+    /** Ends what a restore of the control plane has brought back, and returns whether it did. Precedes every other write. */
+    public boolean endIfRevived(EtcdRestore restore) {
+        return revived.end(restore);
     }
 
     /**
@@ -181,7 +188,7 @@ public final class RestoreStateMachine {
                     draft.transition(RestorePhase.FAILED, reason, message);
             }
             restore = statuses.write(restore, draft);
-            if (result instanceof StepResult.Wait) {
+            if (result instanceof StepResult.Wait || RevivedRestores.wasWrittenSinceRevival(restore)) {
                 break;
             }
         }

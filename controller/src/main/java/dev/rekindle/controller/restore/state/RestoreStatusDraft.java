@@ -66,7 +66,11 @@ public final class RestoreStatusDraft {
         EtcdRestoreStatus stored =
                 requireNonNullElseGet(restore.getStatus(), EtcdRestoreStatusBuilder.builder()::build);
         long generation = requireNonNullElse(restore.getMetadata().getGeneration(), 0L);
-        return new RestoreStatusDraft(EtcdRestoreStatusBuilder.builder(stored), generation, clock);
+        var status = EtcdRestoreStatusBuilder.builder(stored);
+        if (stored.startResourceVersion() == null) {
+            status.startResourceVersion(restore.getMetadata().getResourceVersion());
+        }
+        return new RestoreStatusDraft(status, generation, clock);
     }
 
     /** Returns the mutable fields. Change phase, message and conditions only through {@link #transition} and {@link #finish}. */
@@ -76,7 +80,12 @@ public final class RestoreStatusDraft {
 
     /** Builds the status. */
     public EtcdRestoreStatus build() {
-        return status.build();
+        boolean isIdle = Boolean.TRUE.equals(status.terminal()) && status.stepStartTime() == null;
+        return isIdle
+                ? EtcdRestoreStatusBuilder.builder(status.build())
+                        .startResourceVersion(null)
+                        .build()
+                : status.build();
     }
 
     /** Sets the phase, reason and message of a restore that continues. */

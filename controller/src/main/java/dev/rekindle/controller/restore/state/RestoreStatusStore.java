@@ -3,10 +3,14 @@ package dev.rekindle.controller.restore.state;
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
+import dev.rekindle.common.names.MetadataKeys;
+import dev.rekindle.controller.kube.FinalizerPatch;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.net.HttpURLConnection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +63,21 @@ public final class RestoreStatusStore {
         EtcdRestore written = client.resource(next).updateStatus();
         logTransition(restore, before, status);
         return written;
+    }
+
+    /** Adds or removes the finalizer, if necessary. Returns empty if the restore has changed since it was read. */
+    public Optional<EtcdRestore> setFinalizer(EtcdRestore read, boolean present) {
+        if (read.hasFinalizer(MetadataKeys.RESTORE_FINALIZER) == present) {
+            return Optional.of(read);
+        }
+        try {
+            return Optional.ofNullable(FinalizerPatch.apply(client, read, MetadataKeys.RESTORE_FINALIZER, present));
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     /**

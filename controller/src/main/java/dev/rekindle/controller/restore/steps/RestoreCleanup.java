@@ -44,12 +44,17 @@ public final class RestoreCleanup {
         unlock(restore, Targets.reference(restore));
     }
 
-    /** Returns false if a request fails. The ticket goes first, so that an injection that stays cannot restore a pod. */
+    /** Starts with the ticket, so that an injection that stays cannot restore a pod. */
+    public void removeAllTicketFirst(EtcdRestore restore) {
+        watches.stop(restore);
+        tickets.remove(restore);
+        removeAll(restore);
+    }
+
+    /** Returns false if a request fails. */
     public boolean tryRemoveAll(EtcdRestore restore) {
         try {
-            watches.stop(restore);
-            tickets.remove(restore);
-            removeAll(restore);
+            removeAllTicketFirst(restore);
             return true;
         } catch (KubernetesClientException e) {
             return false;

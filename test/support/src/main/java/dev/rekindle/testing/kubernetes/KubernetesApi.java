@@ -1,9 +1,11 @@
 package dev.rekindle.testing.kubernetes;
 
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdBuilder;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Etcdutl;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributesBuilder;
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;
@@ -11,6 +13,9 @@ import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -189,5 +194,23 @@ public final class KubernetesApi implements AutoCloseable {
 
     String tail() {
         return servers().stream().map(RunningApiServer::tail).collect(Collectors.joining("\n", "\n", ""));
+    }
+
+    /** Saves a snapshot of the servers' etcd. */
+    public void saveEtcd(Path snapshot) {
+        etcd.etcdctl().snapshotSave(snapshot);
+    }
+
+    /** Restores etcd under the running servers, whose watches then start over. Only for an API of {@link #startEmpty}. */
+    public void restoreEtcd(Path snapshot, long bump) throws IOException {
+        etcd.kill();
+        Files.move(etcd.dataDir(), etcd.dataDir().resolveSibling("before-" + bump));
+        var plan = new ClusterPlan(List.of(etcd.plan()), "restored-" + bump);
+        Etcdutl.of(etcd.version())
+                .snapshotRestore(
+                        snapshot, etcd.dataDir(), plan, etcd.plan(), "--bump-revision=" + bump, "--mark-compacted")
+                .orFail();
+        etcd.restart();
+        servers().forEach(server -> server.awaitReady(admin));
     }
 }
