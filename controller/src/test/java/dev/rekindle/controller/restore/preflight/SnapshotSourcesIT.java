@@ -27,6 +27,7 @@ import dev.rekindle.testing.store.S3Bucket;
 import dev.rekindle.testing.store.StoreServer;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -129,9 +130,16 @@ class SnapshotSourcesIT {
         StoredObjectReport moved = fixture.storeSnapshot(
                 "etcd", "moved", SNAPSHOT, manifest -> manifest.withControlPlane(Optional.of(plane)));
 
-        assertThat(refusal(moved.key(), "")).isEqualTo(Reason.BAD_REQUEST);
-        assertThat(refusal("control_plane/m1/a.db", ", manifest: Optional")).isEqualTo(Reason.BAD_REQUEST);
-        assertThat(refusal("prod/control_plane/m1/a.db", "")).isEqualTo(Reason.BAD_REQUEST);
+        for (String key : List.of(moved.key(), "control_plane/m1/a.db", "prod/control_plane/m1/a.db")) {
+            // Not created, because admission denies such keys too.
+            EtcdRestore restore = Serialization.unmarshal("""
+                    metadata: {name: back, namespace: %1$s}
+                    spec: {source: {object: {destination: {name: %1$s}, key: %2$s}}, target: {statefulSet: {name: etcd}}}
+                    """.formatted(fixture.namespace(), key), EtcdRestore.class);
+            assertThatExceptionOfType(ProblemException.class)
+                    .isThrownBy(() -> fixture.sources().choose(restore, Optional.empty()))
+                    .withMessageContaining("is a backup of the control plane");
+        }
     }
 
     @Test
