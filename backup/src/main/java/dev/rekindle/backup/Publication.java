@@ -1,5 +1,11 @@
 package dev.rekindle.backup;
 
+import dev.rekindle.backup.encoding.Compression;
+import dev.rekindle.backup.encoding.EncodedUpload;
+import dev.rekindle.backup.encoding.ObjectEncoding;
+import dev.rekindle.backup.encoding.Recipients;
+import dev.rekindle.backup.encoding.Sha256;
+import dev.rekindle.backup.manifest.ControlPlane;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.ManifestException;
 import dev.rekindle.backup.manifest.ManifestJson;
@@ -57,6 +63,37 @@ public final class Publication {
      */
     public void prove(StoredObject written, long size, String sha256) throws IOException {
         new UploadVerifier(store).verify(written, size, sha256);
+    }
+
+    /** Stores a control plane's files, and then the manifest that names them. A failure leaves neither. */
+    public Manifest writeWithFiles(
+            BackupKeys keys, Metadata metadata, Manifest manifest, byte[] archive, Optional<Recipients> recipients)
+            throws IOException {
+        ObjectKey key = BackupKeys.filesOf(keys.manifest(), recipients.isPresent());
+        var encoding = new ObjectEncoding(Compression.NONE, recipients);
+        EncodedUpload.StoredForm form;
+        StoredObject stored;
+        try (Upload upload = store.create(key, metadata, archive.length);
+                var encoded = new EncodedUpload(
+                        upload,
+                        encoding,
+                        manifest.source().clusterId(),
+                        manifest.time().started())) {
+            encoded.write(ByteBuffer.wrap(archive));
+            form = encoded.finish(archive.length, Sha256.hexOf(archive));
+            stored = upload.complete();
+        }
+        try {
+            prove(stored, form.size(), form.sha256());
+            var files = new ControlPlane.StoredFiles(Manifest.StoredBytes.of(stored, form.sha256()), form.encoding());
+            Manifest complete = manifest.withControlPlane(
+                    manifest.controlPlane().map(plane -> plane.withFiles(Optional.of(files))));
+            write(keys, complete);
+            return complete;
+        } catch (IOException | RuntimeException e) {
+            withdraw(keys, stored, e);
+            throw e;
+        }
     }
 
     /** Writes the optional signature and then the manifest. A failure leaves neither. */

@@ -112,7 +112,7 @@ final class SnapshotAttempt {
             listener.on(new BackupEvent.Published(stored.object()));
             Manifest manifest = manifest(proof, stored, started).withControlPlane(controlPlane);
             if (files.isPresent()) {
-                manifest = files.get().publish(publisher, store, request, manifest);
+                manifest = files.get().publish(publisher, request, manifest);
             } else {
                 publisher.write(request.keys(), manifest);
             }

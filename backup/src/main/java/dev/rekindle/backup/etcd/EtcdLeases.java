@@ -22,6 +22,23 @@ public final class EtcdLeases {
                 .getID();
     }
 
+    /** Grants the lease with this ID. Returns false if it exists. */
+    public boolean tryGrant(long id, Duration timeToLive) throws EtcdException {
+        var request = LeaseGrantRequest.newBuilder()
+                .setID(id)
+                .setTTL(timeToLive.toSeconds())
+                .build();
+        try {
+            calls.unary("grant a lease", LeaseGrpc.getLeaseGrantMethod(), request);
+            return true;
+        } catch (EtcdException e) {
+            if (String.valueOf(e.getMessage()).contains("lease already exists")) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
     /** Revokes a lease and deletes its keys. */
     public void revoke(long id) throws EtcdException {
         calls.unary(

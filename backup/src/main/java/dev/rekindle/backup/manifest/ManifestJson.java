@@ -9,7 +9,6 @@ import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
@@ -29,7 +28,7 @@ public final class ManifestJson {
     /** The size limit, enough for a thousand members. */
     public static final int MAX_BYTES = 1 << 20;
 
-    private static final ObjectMapper JSON = JsonMapper.builder()
+    private static final JsonMapper JSON = JsonMapper.builder()
             .addModule(new Jdk8Module())
             .addModule(new JavaTimeModule())
             .defaultPropertyInclusion(
@@ -47,6 +46,11 @@ public final class ManifestJson {
             .build();
 
     private ManifestJson() {}
+
+    /** Returns a mapper that reads and writes other records in the same way. */
+    public static JsonMapper newMapper() {
+        return JSON.copy();
+    }
 
     /** Builds the reader now, which takes a new JVM longer than fetching a manifest. */
     public static void preloadReader() {

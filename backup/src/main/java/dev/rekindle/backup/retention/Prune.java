@@ -75,9 +75,7 @@ public final class Prune {
             if (change.isPresent()) {
                 return new PruneOutcome.Changed(change.get());
             }
-            for (StoredObject part : removalOrder(entry)) {
-                delete(part);
-            }
+            delete(entry);
             return new PruneOutcome.Deleted();
         } catch (ObjectStoreException e) {
             return switch (e.kind()) {
@@ -89,6 +87,13 @@ public final class Prune {
             };
         } catch (IOException e) {
             return new PruneOutcome.Failed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Deletes all parts of one backup, whatever else remains. */
+    public void delete(CatalogueEntry entry) throws ObjectStoreException {
+        for (StoredObject part : removalOrder(entry)) {
+            deletePart(part);
         }
     }
 
@@ -145,7 +150,7 @@ public final class Prune {
     }
 
     /** Treats a missing object as deleted: another run was faster, or a retry followed a lost response. */
-    private void delete(StoredObject object) throws ObjectStoreException {
+    private void deletePart(StoredObject object) throws ObjectStoreException {
         try {
             store.delete(object.key(), object.version());
         } catch (ObjectStoreException e) {

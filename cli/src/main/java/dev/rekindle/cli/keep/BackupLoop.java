@@ -1,25 +1,22 @@
 package dev.rekindle.cli.keep;
 
-import dev.rekindle.backup.BackupEvent;
-import dev.rekindle.backup.BackupPipeline;
-import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
-import dev.rekindle.cli.store.BackupJob;
-import dev.rekindle.cli.store.BackupOptionsMixin;
+import dev.rekindle.backup.node.KeepPlan;
+import dev.rekindle.backup.retention.PruneJob;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.OutputClosedException;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
-import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.recovery.lookup.Stores;
 import dev.rekindle.timetable.Timetable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -33,38 +30,25 @@ final class BackupLoop {
     private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(5);
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(10);
 
-    /** Limits each sleep, because the clock may be adjusted or the machine suspended. */
-    private static final Duration MAX_SLEEP = Duration.ofSeconds(30);
+    /** Limits each sleep, because the clock may be adjusted, the machine suspended or the plan changed. */
+    private static final Duration MAX_SLEEP = Duration.ofSeconds(1);
 
-    /** The loop's configuration. */
-    record Task(
-            BackupJob job,
-            BackupOptionsMixin backupOptions,
-            Timetable timetable,
-            FreeSpaceCheck freeSpace,
-            PruneJob pruneJob,
-            Optional<MetricsFile> metrics) {
-        KeepSource source() {
-            return new KeepSource(job.endpoints(), job.connection());
-        }
-
-        StoreUrl url() {
-            return job.url();
-        }
-    }
-
-    private final Task task;
+    private final KeepTask task;
     private final Console console;
     private final InstantSource clock;
     private final KeepLog log;
     private final Instant startedAt;
+    private final AgentLink agent;
+    private final KeepRun backup;
 
-    BackupLoop(Task task, Console console, InstantSource clock) {
+    BackupLoop(KeepTask task, Console console, InstantSource clock) throws IOException {
         this.task = task;
         this.console = console;
         this.clock = clock;
         this.log = new KeepLog(console, clock);
         this.startedAt = clock.instant();
+        this.agent = new AgentLink(task.agent(), console);
+        this.backup = new KeepRun(task, agent, new PruneJob(clock), log, console, clock);
     }
 
     /**
@@ -75,23 +59,49 @@ final class BackupLoop {
     void run() throws Exception {
         int failures = 0;
         while (true) {
+            agent.refresh();
+            for (KeepPlan.Request request : agent.openRequests()) {
+                agent.answer(request, take(request), clock.instant());
+            }
             try {
-                awaitSlot(failures == 0);
-                backUp();
-                failures = 0;
-            } catch (OutputClosedException e) {
-                throw e;
-            } catch (Exception e) {
-                ErrorReport error = ErrorReports.of(e);
-                if (error.isInterruption() || error.exitCode() == ExitCode.USAGE) {
-                    throw e;
+                if (takeScheduled(failures == 0)) {
+                    failures = 0;
                 }
-                Instant retryAt = clock.instant().plus(backoff(failures));
+            } catch (Exception e) {
+                ErrorReport error = retryable(e);
+                Instant retryAt = clock.instant().plus(backoff(failures++));
                 log.failed(error, retryAt);
+                agent.failed(error, clock.instant());
                 sleepUntil(retryAt);
-                failures++;
             }
         }
+    }
+
+    /** Takes a requested backup. Returns the last error if every attempt fails. */
+    private Optional<ErrorReport> take(KeepPlan.Request request) throws Exception {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                backup.run(Optional.of(request));
+                return Optional.empty();
+            } catch (Exception e) {
+                ErrorReport error = retryable(e);
+                if (attempt >= request.maxAttempts()) {
+                    return Optional.of(error);
+                }
+                Instant retryAt = clock.instant().plus(INITIAL_BACKOFF);
+                log.failed(error, retryAt);
+                Thread.sleep(INITIAL_BACKOFF);
+            }
+        }
+    }
+
+    /** Describes a failure, or throws it if it ends the command. */
+    private static ErrorReport retryable(Exception e) throws Exception {
+        ErrorReport error = ErrorReports.of(e);
+        if (e instanceof OutputClosedException || error.isInterruption() || error.exitCode() == ExitCode.USAGE) {
+            throw e;
+        }
+        return error;
     }
 
     private static Duration backoff(int failures) {
@@ -99,26 +109,40 @@ final class BackupLoop {
         return doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF;
     }
 
-    /** Waits until the next backup should start. Retries are not staggered again. */
-    private void awaitSlot(boolean first) throws Exception {
-        Instant start;
-        do {
-            start = start(first);
-            if (start.isAfter(clock.instant())) {
-                log.waiting(start);
+    /** Waits for the next backup and takes it. Returns false if its time must be computed again. */
+    private boolean takeScheduled(boolean isFirstAttempt) throws Exception {
+        Optional<KeepPlan.Schedule> planned = agent.schedule();
+        if (planned.filter(KeepPlan.Schedule::suspended).isPresent()) {
+            agent.due(Optional.empty());
+            if (task.metrics().isPresent()) {
+                // Its due time would raise an alert.
+                Files.deleteIfExists(task.metrics().get().file());
             }
-        } while (!sleepUntil(start));
-    }
-
-    private Instant start(boolean first) throws Exception {
+            return sleepUntil(Instant.MAX);
+        }
         Optional<CatalogueEntry> newest = newest();
-        var schedule =
-                new StaggeredSchedule(task.timetable(), task.source().inspect().slot());
+        var schedule = new StaggeredSchedule(
+                planned.map(plan -> Timetable.of(plan.cron(), plan.zone())).orElse(task.timetable()),
+                task.source().inspect().slot());
         Instant now = clock.instant();
         // Without any backup, one has been due since startup. Failures do not move that time.
         Instant due = newest.map(entry -> schedule.due(entry.time())).orElse(startedAt.isAfter(now) ? now : startedAt);
         writeMetrics(due, newest);
-        return first ? schedule.start(due, now) : due;
+        agent.due(Optional.of(due));
+
+        // A control plane's nodes catch up at once, since the lock keeps them apart.
+        Instant start = isFirstAttempt && !task.isControlPlane() ? schedule.start(due, now) : due;
+        if (start.isAfter(now)) {
+            log.waiting(start);
+        }
+        if (!sleepUntil(start)) {
+            return false;
+        }
+        Instant begun = clock.instant();
+        backup.run(Optional.empty());
+        planned.ifPresent(plan ->
+                agent.missed(schedule.slotsBetween(due.isAfter(plan.countsFrom()) ? due : plan.countsFrom(), begun)));
+        return true;
     }
 
     /** Returns the newest verified backup, ignoring those that a wrong clock dated in the future. */
@@ -128,6 +152,8 @@ final class BackupLoop {
             Catalogue catalogue = new CatalogueReader(store, Optional.empty()).read(ObjectPrefix.ROOT);
             Optional<CatalogueEntry> newest = catalogue.entries().stream()
                     .filter(entry -> entry.verified() && !entry.time().isAfter(now))
+                    // The snapshots of an install without the files do not put off the first whole backup.
+                    .filter(entry -> task.agent().isEmpty() || entry.hasFiles())
                     .findFirst();
             // Backups go on regardless: one too many does no harm.
             catalogue.entries().stream()
@@ -152,52 +178,15 @@ final class BackupLoop {
         }
     }
 
-    private void backUp() throws Exception {
-        long databaseSize = task.source().inspect().databaseSize();
-        try (ObjectStore store = Stores.openDirectory(task.url(), console)) {
-            if (!task.freeSpace().hasSpaceFor(databaseSize)) {
-                log.retentionDone(task.pruneJob().run(store));
-            }
-            if (!task.freeSpace().hasSpaceFor(databaseSize)) {
-                throw task.freeSpace().shortage(databaseSize).asException();
-            }
-
-            BackupResult result = new BackupPipeline(store, task.backupOptions().signer(), this::onEvent, clock)
-                    .run(task.backupOptions().request(task.job(), clock.instant()));
-            log.backedUp(task.url().resolve("").toString(), result);
-            prune(store);
-        }
-    }
-
-    private void onEvent(BackupEvent event) {
-        if (event instanceof BackupEvent.Retrying(var member, String reason)) {
-            console.note("note: " + member.member().label() + ": " + reason + "; trying another member");
-        }
-    }
-
-    /** Runs retention. A failure here does not fail the backup. */
-    private void prune(ObjectStore store) throws IOException {
-        try {
-            log.retentionDone(task.pruneJob().run(store));
-            task.pruneJob().sweep(store);
-        } catch (OutputClosedException e) {
-            throw e;
-        } catch (IOException e) {
-            ErrorReport error = ErrorReports.of(e);
-            if (error.isInterruption()) {
-                throw e;
-            }
-            log.retentionFailed(error);
-        }
-    }
-
     /**
-     * Sleeps until the given time. Returns false if the clock moved backwards, because the time must then be
-     * recomputed.
+     * Sleeps until the given time. Returns false if the clock moved backwards or the agent asks for something else.
      */
     private boolean sleepUntil(Instant time) throws InterruptedException {
         Instant now = clock.instant();
         while (now.isBefore(time)) {
+            if (agent.refresh()) {
+                return false;
+            }
             Duration left = Duration.between(now, time);
             Thread.sleep(left.compareTo(MAX_SLEEP) < 0 ? left : MAX_SLEEP);
             Instant before = now;
@@ -207,42 +196,5 @@ final class BackupLoop {
             }
         }
         return true;
-    }
-
-    /**
-     * Staggers the members' backups evenly across the schedule's interval, up to one hour. With {@code 17 * * * *}, three
-     * members start at :17, :37 and :57.
-     */
-    record StaggeredSchedule(Timetable timetable, MemberSlot slot) {
-        private static final Duration MAX_STAGGER_WINDOW = Duration.ofHours(1);
-
-        /** Spreads out missed backups. After a power failure all members have missed one and are busy starting. */
-        private static final Duration CATCH_UP_WINDOW = Duration.ofMinutes(5);
-
-        /** Returns this member's first slot after the newest backup started. It is in the past if a backup was missed. */
-        Instant due(Instant newest) {
-            // The slot for an earlier scheduled time may still be ahead.
-            Instant time = next(newest.minus(MAX_STAGGER_WINDOW));
-            while (!slotTime(time).isAfter(newest)) {
-                time = next(time);
-            }
-            return slotTime(time);
-        }
-
-        /** Returns the due time, or a staggered catch-up time if it has passed. */
-        Instant start(Instant due, Instant now) {
-            return due.isAfter(now) ? due : now.plus(slot.offsetIn(CATCH_UP_WINDOW));
-        }
-
-        private Instant slotTime(Instant time) {
-            Duration interval = Duration.between(time, next(time));
-            return time.plus(slot.offsetIn(interval.compareTo(MAX_STAGGER_WINDOW) > 0 ? MAX_STAGGER_WINDOW : interval));
-        }
-
-        private Instant next(Instant after) {
-            return timetable
-                    .next(after)
-                    .orElseThrow(() -> new IllegalStateException("a valid schedule always has a next time"));
-        }
     }
 }

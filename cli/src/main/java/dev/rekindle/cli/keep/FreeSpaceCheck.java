@@ -34,7 +34,12 @@ record FreeSpaceCheck(Volume volume, long minimum) {
 
     /** Returns whether a backup of this size leaves enough space. */
     boolean hasSpaceFor(long bytes) throws IOException {
-        return volume.free() - bytes >= minimum;
+        return missing(bytes) <= 0;
+    }
+
+    /** Returns how many bytes must be freed before a backup of this size. */
+    long missing(long bytes) throws IOException {
+        return bytes + minimum - volume.free();
     }
 
     /** Creates the error for insufficient space. */

@@ -1,5 +1,7 @@
 package dev.rekindle.cli.keep;
 
+import dev.rekindle.backup.ControlPlaneSource;
+import dev.rekindle.backup.node.AgentFiles;
 import dev.rekindle.backup.retention.RetentionPolicy;
 import dev.rekindle.cli.snapshot.EtcdOptions;
 import dev.rekindle.cli.store.BackupJob;
@@ -36,6 +38,7 @@ import picocli.CommandLine.Option;
                     + " -o json one object per event.",
             "",
             "With --control-plane, the defaults are --schedule '17 * * * *' --keep-last 24 --keep-daily 7, and --min-free 2GiB for a directory."
+                    + " With that retention, the oldest backups give way if the next one would not fit."
         },
         footer = {
             "  rekindle keep --control-plane",
@@ -90,6 +93,12 @@ public final class KeepCommand implements Subcommand {
                     "For the container image: copy this program to DIR, so that DIR/rekindle restores the node without the image.")
     private @Nullable Path programCopy;
 
+    @Option(
+            names = "--with-agent",
+            description =
+                    "For the DaemonSet: follow the schedule and the requests that its agent writes to the node's backup directory.")
+    private boolean withAgent;
+
     @Override
     public InterruptBehavior interruptBehavior() {
         return InterruptBehavior.CLEAN_UP;
@@ -102,21 +111,33 @@ public final class KeepCommand implements Subcommand {
         StoreUrl url = job.url();
         InstantSource clock = InstantSource.system();
         RetentionPolicy policy = retention.policy();
-        if (job.node().isPresent() && policy.removesNothing()) {
-            policy = policy.with(new RetentionPolicy.Keep(NODE_KEEP_LAST, 0, NODE_KEEP_DAILY, 0, 0, retention.zone()));
+        // With an agent, nothing is deleted before the cluster's schedule is known.
+        if (job.node().isPresent() && !withAgent && policy.removesNothing()) {
+            policy = policy.with(new RetentionPolicy.Keep(NODE_KEEP_LAST, 0, NODE_KEEP_DAILY, 0, 0, retention.zone()))
+                    .makesRoom(true);
         }
         FreeSpaceCheck freeSpace = freeSpaceCheck(url);
         if (programCopy != null) {
             ProgramCopy.leave(programCopy, freeSpace, console);
         }
-        var task = new BackupLoop.Task(
+        var task = new KeepTask(
                 job,
                 backupOptions,
                 timetable,
                 freeSpace,
-                new PruneJob(policy, clock),
-                Optional.ofNullable(metrics).map(file -> new MetricsFile(file, url.toString())));
+                policy,
+                Optional.ofNullable(metrics).map(file -> new MetricsFile(file, url.toString())),
+                agentFiles(job));
         new BackupLoop(task, console, clock).run();
+    }
+
+    private Optional<AgentFiles> agentFiles(BackupJob job) throws CommandFailedException {
+        if (withAgent && job.node().filter(ControlPlaneSource::isStoreOnNode).isEmpty()) {
+            throw ErrorReport.usage(
+                            "--with-agent needs --control-plane and the node's own directory", "omit it, or omit --to")
+                    .asException();
+        }
+        return withAgent ? Optional.of(new AgentFiles(Path.of(job.url().path()))) : Optional.empty();
     }
 
     private Timetable timetable() throws CommandFailedException {

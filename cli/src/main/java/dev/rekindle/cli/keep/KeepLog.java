@@ -3,6 +3,7 @@ package dev.rekindle.cli.keep;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.backup.retention.PruneJob;
 import dev.rekindle.backup.retention.PruneOutcome;
 import dev.rekindle.backup.retention.PruneReport.Pruned;
 import dev.rekindle.cli.snapshot.ManifestPrinter;
@@ -58,6 +59,14 @@ final class KeepLog {
 
     /** Logs the notes and deletions of a retention pass, if any. */
     void retentionDone(PruneJob.Pass pass) throws IOException {
+        deleted(pass, ", which is past retention");
+    }
+
+    void madeRoom(PruneJob.Pass pass) throws IOException {
+        deleted(pass, " to make room for the next backup");
+    }
+
+    private void deleted(PruneJob.Pass pass, String why) throws IOException {
         for (String note : pass.notes()) {
             log("RetentionNote", "retention: " + note, json -> json.writeStringField("note", note));
         }
@@ -65,7 +74,7 @@ final class KeepLog {
             String key = pruned.entry().key().value();
             switch (pruned.outcome()) {
                 case PruneOutcome.Deleted _ ->
-                    log("Removed", "removed " + key + ", which is past retention", json -> {
+                    log("Removed", "removed " + key + why, json -> {
                         json.writeStringField("key", key);
                         json.writeNumberField("size", pruned.entry().bytes());
                     });
@@ -103,7 +112,7 @@ final class KeepLog {
         log("MetricsFailed", "cannot write metrics: " + describe(error), json -> details(error, json));
     }
 
-    private static String describe(ErrorReport error) {
+    static String describe(ErrorReport error) {
         String compared =
                 error.expected().isEmpty() ? "" : ": expected " + error.expected() + ", found " + error.found();
         return error.message() + compared + (error.next().isEmpty() ? "" : "; " + error.next());

@@ -26,6 +26,7 @@ import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.recovery.failure.ErrorReport;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -121,7 +122,7 @@ public final class BackupOptionsMixin {
         Profile profile = node.profile();
         StoreUrl own = StoreUrl.of(root.resolve(ControlPlaneNames.DIRECTORY));
         StoreUrl url = to == null ? own : StoreArgument.parse(to).resolve("");
-        if (url.toString().equals(own.toString())) {
+        if (isSameDirectory(url, own)) {
             Path _ = DurableFiles.privateDirectory(Path.of(own.path()));
         } else {
             // The nodes share one URL, but each needs its own schedule and retention.
@@ -140,6 +141,15 @@ public final class BackupOptionsMixin {
                 etcd.endpointsOr(profile.endpoint(), console),
                 etcd.connectionOr(profile.tls(), console),
                 Optional.of(node));
+    }
+
+    /** A pod has the node's directory twice: read-only below the node's root, and writable. */
+    private static boolean isSameDirectory(StoreUrl url, StoreUrl own) throws IOException {
+        try {
+            return url.scheme() == StoreUrl.Scheme.FILE && Files.isSameFile(Path.of(url.path()), Path.of(own.path()));
+        } catch (NoSuchFileException _) {
+            return false;
+        }
     }
 
     /** Reads the signing key, if one was specified. */

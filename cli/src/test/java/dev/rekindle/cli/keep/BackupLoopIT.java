@@ -122,12 +122,13 @@ class BackupLoopIT {
             throws Exception {
         BackupOptionsMixin backupOptions = backupOptions();
         var loop = new BackupLoop(
-                new BackupLoop.Task(
+                new KeepTask(
                         job(etcd),
                         backupOptions,
                         timetable,
                         freeSpace,
-                        new PruneJob(RetentionPolicy.EVERYTHING.with(Keep.last(1)), time),
+                        RetentionPolicy.EVERYTHING.with(Keep.last(1)),
+                        Optional.empty(),
                         Optional.empty()),
                 new Console(Streams.plain(InputStream.nullInputStream(), out, out), new OutputOptions()),
                 time);

@@ -2,7 +2,6 @@ package dev.rekindle.cli.keep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.cli.keep.BackupLoop.StaggeredSchedule;
 import dev.rekindle.timetable.Timetable;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,6 +41,14 @@ class StaggeredScheduleTest {
                 .extracting(slot ->
                         Duration.between(NOW, staggered("17 * * * *", slot).start(missed, NOW)))
                 .containsExactly(Duration.ZERO, Duration.ofSeconds(100), Duration.ofSeconds(200));
+    }
+
+    @Test
+    void countsThisMembersSlots() {
+        Instant newest = Instant.parse("2026-11-27T07:37:01Z");
+
+        assertThat(staggered("17 * * * *", 1).slotsBetween(newest, NOW)).isEqualTo(2);
+        assertThat(staggered("17 * * * *", 2).slotsBetween(newest, NOW)).isEqualTo(3);
     }
 
     private static StaggeredSchedule staggered(String schedule, int slot) {

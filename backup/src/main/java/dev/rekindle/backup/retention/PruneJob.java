@@ -1,14 +1,6 @@
-package dev.rekindle.cli.keep;
+package dev.rekindle.backup.retention;
 
 import dev.rekindle.backup.catalogue.Catalogue;
-import dev.rekindle.backup.catalogue.CatalogueReader;
-import dev.rekindle.backup.retention.Candidates;
-import dev.rekindle.backup.retention.CopiedBackups;
-import dev.rekindle.backup.retention.DeletionConfirmation;
-import dev.rekindle.backup.retention.Prune;
-import dev.rekindle.backup.retention.PruneReport;
-import dev.rekindle.backup.retention.RetentionPlan;
-import dev.rekindle.backup.retention.RetentionPolicy;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import java.io.IOException;
@@ -22,19 +14,17 @@ import java.util.Optional;
  * Deletes backups that two retention passes have selected. The passes are far enough apart for a user to notice a wrong
  * rule or clock.
  */
-final class PruneJob {
+public final class PruneJob {
     /** The minimum time between passes, so that a quick retry does not count as confirmation. */
-    static final Duration MIN_PASS_INTERVAL = Duration.ofMinutes(10);
+    private static final Duration MIN_PASS_INTERVAL = Duration.ofMinutes(10);
 
     /** Uploads older than this are considered abandoned. */
     private static final Duration STALE_UPLOAD_AGE = Duration.ofDays(1);
 
-    private final RetentionPolicy policy;
     private final InstantSource clock;
     private Candidates previous = Candidates.NONE;
 
-    PruneJob(RetentionPolicy policy, InstantSource clock) {
-        this.policy = policy;
+    public PruneJob(InstantSource clock) {
         this.clock = clock;
     }
 
@@ -43,16 +33,16 @@ final class PruneJob {
      *
      * @param notes explain why deletions were withheld
      */
-    record Pass(PruneReport report, List<String> notes) {}
+    public record Pass(PruneReport report, List<String> notes) {}
 
     /** Runs one retention pass. */
-    Pass run(ObjectStore store) throws IOException {
+    public Pass run(ObjectStore store, Catalogue catalogue, RetentionPolicy policy) throws IOException {
         Instant now = clock.instant();
         // A previous pass in the future means that the clock was wrong.
         boolean second = previous.plannedAt().isAfter(now)
                 || !previous.plannedAt().plus(MIN_PASS_INTERVAL).isAfter(now);
-        Catalogue catalogue = new CatalogueReader(store, Optional.empty()).read(ObjectPrefix.ROOT);
-        Optional<Duration> skew = store.probe(ObjectPrefix.ROOT).clockSkew();
+
+        Optional<Duration> skew = store.probe(catalogue.prefix()).clockSkew();
         var passes = new DeletionConfirmation.TwoPasses(second ? previous : Candidates.NONE);
         RetentionPlan plan = CopiedBackups.plan(
                 store, catalogue.entries(), entries -> RetentionPlan.of(policy, entries, now, skew, passes));
@@ -63,8 +53,18 @@ final class PruneJob {
         return new Pass(report, plan.notes());
     }
 
+    /** Deletes what may give way to a new backup. */
+    public Pass makeRoom(ObjectStore store, Catalogue catalogue, RetentionPolicy policy, long missingBytes)
+            throws IOException {
+        RetentionPlan plan = CopiedBackups.plan(
+                store,
+                catalogue.entries(),
+                entries -> RetentionPlan.forRoom(policy, entries, clock.instant(), missingBytes));
+        return new Pass(new Prune(store, _ -> {}).run(plan), plan.notes());
+    }
+
     /** Deletes abandoned uploads. */
-    void sweep(ObjectStore store) throws IOException {
+    public void sweep(ObjectStore store) throws IOException {
         int _ = store.sweep(ObjectPrefix.ROOT, STALE_UPLOAD_AGE);
     }
 }

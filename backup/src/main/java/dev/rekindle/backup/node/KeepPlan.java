@@ -1,0 +1,45 @@
+package dev.rekindle.backup.node;
+
+import dev.rekindle.backup.BackupOptions;
+import dev.rekindle.backup.etcd.StreamLimits;
+import dev.rekindle.backup.retention.RetentionPolicy;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the API asks of a node. It stays in force while the API server is down.
+ *
+ * @param schedule empty if the cluster never had one, so that the flags of {@code keep} apply
+ * @param requests the EtcdBackups that this node has claimed and not finished
+ */
+public record KeepPlan(Optional<Schedule> schedule, List<Request> requests) {
+    public static final KeepPlan NONE = new KeepPlan(Optional.empty(), List.of());
+
+    /**
+     * The node's times and retention.
+     *
+     * @param countsFrom when the times were last changed or resumed; earlier runs do not count as missed
+     */
+    public record Schedule(
+            String cron,
+            ZoneId zone,
+            boolean suspended,
+            Instant countsFrom,
+            RetentionPolicy retention,
+            RunOptions options) {}
+
+    /** A backup to take now. */
+    public record Request(String name, String uid, int maxAttempts, RunOptions options) {}
+
+    /** How one backup is taken. */
+    public record RunOptions(BackupOptions.Comparison comparison, Duration timeout) {
+        public BackupOptions applyTo(BackupOptions options) {
+            StreamLimits stream = options.stream();
+            return options.withComparison(comparison)
+                    .withStream(new StreamLimits(timeout, stream.noProgress(), stream.messagesAhead()));
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package dev.rekindle.cli.keep;
+
+import dev.rekindle.backup.node.AgentFiles;
+import dev.rekindle.backup.retention.RetentionPolicy;
+import dev.rekindle.cli.store.BackupJob;
+import dev.rekindle.cli.store.BackupOptionsMixin;
+import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.timetable.Timetable;
+import java.util.Optional;
+
+/** What the flags of {@code keep} ask for. An agent's schedule replaces the timetable and the retention. */
+record KeepTask(
+        BackupJob job,
+        BackupOptionsMixin backupOptions,
+        Timetable timetable,
+        FreeSpaceCheck freeSpace,
+        RetentionPolicy retention,
+        Optional<MetricsFile> metrics,
+        Optional<AgentFiles> agent) {
+    KeepSource source() {
+        return new KeepSource(job.endpoints(), job.connection());
+    }
+
+    StoreUrl url() {
+        return job.url();
+    }
+
+    boolean isControlPlane() {
+        return job.node().isPresent();
+    }
+}

@@ -1,0 +1,92 @@
+package dev.rekindle.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rekindle.backup.BackupOptions;
+import dev.rekindle.backup.node.AgentFiles;
+import dev.rekindle.backup.node.KeepPlan;
+import dev.rekindle.backup.node.KeepReport;
+import dev.rekindle.backup.retention.RetentionPolicy;
+import dev.rekindle.testing.Await;
+import dev.rekindle.testing.RunningCommand;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code keep} on a host with a real etcd. The test writes the agent's plan. */
+class KeepWithAgentIT {
+    private static final KeepPlan.RunOptions OPTIONS =
+            new KeepPlan.RunOptions(BackupOptions.Comparison.SKIP, Duration.ofMinutes(5));
+
+    @Test
+    void followsThePlanAndAnswersEachRequestOnce(@TempDir Path directory) throws IOException {
+        try (EtcdHosts hosts = EtcdHosts.start(directory, 1)) {
+            EtcdHosts.Host host = hosts.host(1);
+            var files = new AgentFiles(Files.createDirectories(host.path("/var/lib/rekindle")));
+            files.write(plan(true, "first"));
+            try (RunningCommand keep = host.start("keep", "--control-plane", "--with-agent", "--min-free", "1MiB")) {
+                KeepReport suspended =
+                        await(files, keep, report -> report.answers().containsKey("uid-first"));
+                assertThat(suspended.answers()).containsEntry("uid-first", new KeepReport.Answer(Optional.empty()));
+                assertThat(suspended.due()).isEmpty();
+
+                files.write(plan(false, "first"));
+                assertThat(await(files, keep, report -> report.due().isPresent())
+                                .due()
+                                .orElseThrow())
+                        .asString()
+                        .endsWith("-12-31T15:00:00Z");
+
+                host.systemctl("stop");
+                files.write(plan(false, "second"));
+                KeepReport failed =
+                        await(files, keep, report -> report.answers().containsKey("uid-second"));
+                assertThat(failed.answers().values())
+                        .extracting(answer -> answer.failure().orElseThrow().reason())
+                        .containsExactly("EtcdUnreachable");
+            }
+            assertThat(files.directory().toFile().list())
+                    .filteredOn(name -> name.endsWith(".db"))
+                    .singleElement()
+                    .asString()
+                    .startsWith("first-");
+        }
+    }
+
+    private static KeepPlan plan(boolean suspended, String request) {
+        return new KeepPlan(
+                Optional.of(new KeepPlan.Schedule(
+                        "@yearly",
+                        ZoneId.of("Asia/Tokyo"),
+                        suspended,
+                        Instant.EPOCH,
+                        RetentionPolicy.EVERYTHING.makesRoom(true),
+                        OPTIONS)),
+                List.of(new KeepPlan.Request(request, "uid-" + request, 1, OPTIONS)));
+    }
+
+    private static KeepReport await(AgentFiles files, RunningCommand keep, Predicate<KeepReport> condition)
+            throws IOException {
+        Await.until(
+                "the report",
+                EtcdHosts.TIMEOUT,
+                () -> {
+                    try {
+                        return condition.test(files.report());
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                keep::output);
+        return files.report();
+    }
+}
