@@ -2,6 +2,10 @@ package dev.rekindle.controller;
 
 import dev.rekindle.controller.backup.BackupProcess;
 import dev.rekindle.controller.kube.ApiClients;
+import dev.rekindle.controller.kube.Install;
+import dev.rekindle.controller.kube.PrivateFiles;
+import dev.rekindle.controller.node.AgentSettings;
+import dev.rekindle.controller.node.NodeAgent;
 import dev.rekindle.controller.volume.VolumeServerProcess;
 import dev.rekindle.objectstore.remote.StoreServer;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -21,7 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The entry point of the controller image. It runs the operator (no argument), a volume server ({@code keep-volume},
- * {@link VolumeServerProcess}) or a backup Job ({@code take-backup}, {@link BackupProcess}).
+ * {@link VolumeServerProcess}), a node's agent ({@code node-agent}, {@link NodeAgent})
+ * or a backup Job ({@code take-backup}, {@link BackupProcess}).
  *
  * <p>It exits with 40 for invalid settings, and with 10 if it cannot start or if the operator must restart because the
  * clock was set back. A signal stops it within 20 s.
@@ -45,10 +50,12 @@ public final class Main {
             switch (command) {
                 case "" -> runOperator();
                 case VolumeServerProcess.ARGUMENT -> serveVolume();
+                case NodeAgent.ARGUMENT -> runNodeAgent(System.getenv());
                 case BackupProcess.ARGUMENT -> takeBackup(System.getenv());
                 default ->
-                    throw new IllegalArgumentException("expected no argument, " + VolumeServerProcess.ARGUMENT + " or "
-                            + BackupProcess.ARGUMENT + ", not '" + command + "'");
+                    throw new IllegalArgumentException(
+                            "expected no argument, " + NodeAgent.ARGUMENT + ", " + VolumeServerProcess.ARGUMENT + " or "
+                                    + BackupProcess.ARGUMENT + ", not '" + command + "'");
             }
         } catch (IllegalArgumentException e) {
             LOG.error("invalid settings: {}", e.getMessage());
@@ -75,6 +82,16 @@ public final class Main {
     private static void serveVolume() throws IOException, InterruptedException {
         VolumeServerProcess server = VolumeServerProcess.start(System.getenv());
         closeOnShutdown(server::close).await();
+    }
+
+    private static void runNodeAgent(Map<String, String> environment) throws IOException, InterruptedException {
+        Install install = Settings.from(environment).install();
+        PrivateFiles.deleteLeftovers(install.directories().work());
+        // The agent repeats its whole pass, and a copy must not wait long for an API server that is down.
+        KubernetesClient client = ApiClients.of(
+                new ConfigBuilder().withRequestRetryBackoffLimit(1).build());
+        NodeAgent agent = NodeAgent.start(client, install, AgentSettings.from(environment));
+        closeOnShutdown(agent::close).await();
     }
 
     /** Installs a shutdown hook and returns a latch that opens when the hook has finished. */

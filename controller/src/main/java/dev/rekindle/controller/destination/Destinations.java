@@ -1,6 +1,7 @@
 package dev.rekindle.controller.destination;
 
 import dev.rekindle.api.Reason;
+import dev.rekindle.api.destination.ControlPlaneCopies;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus.Finding;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus.Verdict;
@@ -63,14 +64,18 @@ public final class Destinations {
     /** Opens a destination for writing. Rejects a store whose last probe showed that it allows overwrites. */
     public OpenDestination openToWrite(String destinationName, String forNamespace) throws ProblemException {
         EtcdBackupDestination destination = permitted(destinationName, forNamespace);
+        requireSafe(destination);
+        return open(destination);
+    }
+
+    private static void requireSafe(EtcdBackupDestination destination) throws ProblemException {
         Optional<Finding> unsafe = unsafe(destination);
         if (unsafe.isPresent()) {
             throw new ProblemException(
                     Reason.STORE_UNSUITABLE,
-                    "destination " + destinationName + " is not safe to write to: "
+                    "destination " + destination.getMetadata().getName() + " is not safe to write to: "
                             + unsafe.get().check() + ": " + unsafe.get().detail());
         }
-        return open(destination);
     }
 
     /**
@@ -79,10 +84,38 @@ public final class Destinations {
      * @throws ProblemException {@code SecretNotFound}, or another reason why the store cannot be opened
      */
     public OpenDestination open(EtcdBackupDestination destination) throws ProblemException {
+        return openWith(destination, loader -> loader.read(destination.getSpec()));
+    }
+
+    /** Opens a destination with the keys for the control plane's copies. Only a node's agent can read the signing key. */
+    public OpenDestination openForControlPlane(String name) throws ProblemException {
+        EtcdBackupDestination destination =
+                client.resources(EtcdBackupDestination.class).withName(name).get();
+        if (destination == null) {
+            throw new ProblemException(
+                    Reason.DESTINATION_NOT_FOUND, "there is no EtcdBackupDestination " + name + "; create it");
+        }
+        ControlPlaneCopies offer = destination.getSpec().controlPlane();
+        if (offer == null) {
+            throw new ProblemException(
+                    Reason.DESTINATION_NOT_PERMITTED,
+                    "destination " + name
+                            + " has no keys for the control plane; run: kubectl rekindle schedule control-plane --copy-to "
+                            + name + " --recovery-file FILE");
+        }
+        requireSafe(destination);
+        return openWith(destination, loader -> loader.read(destination.getSpec(), offer));
+    }
+
+    private interface KeyChoice {
+        OpenDestination.Keys read(KeyLoader loader) throws ProblemException, IOException;
+    }
+
+    private OpenDestination openWith(EtcdBackupDestination destination, KeyChoice choice) throws ProblemException {
         UnknownEnumValues.requireKnownSpec(destination);
         PrivateFiles files = PrivateFiles.createIn(install.directories().work());
         try {
-            OpenDestination.Keys keys = new KeyLoader(secrets, install, files).read(destination.getSpec());
+            OpenDestination.Keys keys = choice.read(new KeyLoader(secrets, install, files));
             ObjectStore store = new StoreFactory(secrets, install, files).store(destination);
             return new OpenDestination(destination, store, keys, files);
         } catch (IllegalArgumentException e) {

@@ -1,7 +1,9 @@
 package dev.rekindle.controller.destination;
 
 import dev.rekindle.api.Reason;
+import dev.rekindle.api.SecretReference;
 import dev.rekindle.api.destination.ClientEncryption;
+import dev.rekindle.api.destination.ControlPlaneCopies;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationSpec;
 import dev.rekindle.api.destination.ManifestSigning;
@@ -18,6 +20,7 @@ import dev.rekindle.backup.manifest.ManifestException;
 import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.backup.manifest.ManifestVerifier;
 import dev.rekindle.backup.manifest.ManifestVerifier.Demand;
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.kube.Secrets;
@@ -157,24 +160,40 @@ public final class OpenDestination implements AutoCloseable {
         OpenDestination.Keys read(EtcdBackupDestinationSpec spec) throws ProblemException, IOException {
             Optional<ManifestSigning> signing = Optional.ofNullable(spec.signing());
             Optional<ClientEncryption> encryption = Optional.ofNullable(spec.encryption());
-            Compression compression = switch (spec.compression()) {
-                case NONE -> Compression.NONE;
-                case GZIP -> Compression.GZIP;
-            };
-            Optional<Recipients> recipients =
-                    encryption.isPresent() ? Optional.of(recipients(encryption.get())) : Optional.empty();
+
+            Optional<Recipients> recipients = encryption.isPresent()
+                    ? Optional.of(recipients(encryption.get().recipients(), "encryption"))
+                    : Optional.empty();
             return new OpenDestination.Keys(
-                    new ObjectEncoding(compression, recipients),
-                    signing.isPresent() ? signer(signing.get()) : Optional.empty(),
+                    new ObjectEncoding(compression(spec), recipients),
+                    signing.isPresent() ? signer(signing.get(), install.namespace()) : Optional.empty(),
                     signing.isPresent() ? verifier(signing.get()) : Optional.empty(),
                     encryption.isPresent() ? privateKeys(encryption.get()) : List.of());
         }
 
-        private static Recipients recipients(ClientEncryption encryption) throws ProblemException {
+        OpenDestination.Keys read(EtcdBackupDestinationSpec spec, ControlPlaneCopies offer)
+                throws ProblemException, IOException {
+            var signing =
+                    new ManifestSigning(new SecretReference(offer.signingSecretName()), offer.trustedKeys(), true);
+            return new OpenDestination.Keys(
+                    new ObjectEncoding(compression(spec), Optional.of(recipients(offer.recipients(), "controlPlane"))),
+                    signer(signing, ControlPlaneNames.NAMESPACE),
+                    verifier(signing),
+                    List.of());
+        }
+
+        private static Compression compression(EtcdBackupDestinationSpec spec) {
+            return switch (spec.compression()) {
+                case NONE -> Compression.NONE;
+                case GZIP -> Compression.GZIP;
+            };
+        }
+
+        private static Recipients recipients(List<String> texts, String field) throws ProblemException {
             var keys = new ArrayList<RecipientKey>();
             try {
-                for (String key : encryption.recipients()) {
-                    keys.add(RecipientKey.parse(key, "encryption.recipients[" + keys.size() + "]"));
+                for (String key : texts) {
+                    keys.add(RecipientKey.parse(key, field + ".recipients[" + keys.size() + "]"));
                 }
             } catch (EncodingException e) {
                 throw new ProblemException(Reason.BAD_REQUEST, String.valueOf(e.getMessage()), e);
@@ -196,12 +215,12 @@ public final class OpenDestination implements AutoCloseable {
             }
         }
 
-        private Optional<ManifestSigner> signer(ManifestSigning signing) throws ProblemException, IOException {
+        private Optional<ManifestSigner> signer(ManifestSigning signing, String namespace)
+                throws ProblemException, IOException {
             if (signing.keySecret() == null) {
                 return Optional.empty();
             }
-            SecretValues values =
-                    secrets.secret(install.namespace(), signing.keySecret().name());
+            SecretValues values = secrets.secret(namespace, signing.keySecret().name());
             Path pem = files.write("signing-key.pem", values.bytes(PRIVATE_KEY));
             try {
                 return Optional.of(ManifestSigner.of(pem));

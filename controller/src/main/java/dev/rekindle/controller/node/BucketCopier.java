@@ -1,0 +1,241 @@
+package dev.rekindle.controller.node;
+
+import dev.rekindle.api.Reason;
+import dev.rekindle.backup.catalogue.Catalogue;
+import dev.rekindle.backup.catalogue.CatalogueEntry;
+import dev.rekindle.backup.catalogue.CatalogueReader;
+import dev.rekindle.backup.copy.CopyException;
+import dev.rekindle.backup.copy.EncryptingCopy;
+import dev.rekindle.backup.encoding.EncodingException;
+import dev.rekindle.backup.manifest.ManifestSigner;
+import dev.rekindle.backup.retention.PruneJob;
+import dev.rekindle.backup.retention.PruneReport;
+import dev.rekindle.backup.retention.RetentionPolicy;
+import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.common.names.ControlPlaneNames;
+import dev.rekindle.controller.destination.Destinations;
+import dev.rekindle.controller.destination.OpenDestination;
+import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.status.Problems;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.ObjectStoreException;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies a node's backups to one destination, on a thread of its own, and runs the retention there. That retention reads
+ * only the bucket, so a missing local file never deletes its copy.
+ */
+final class BucketCopier implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(BucketCopier.class);
+    private static final Duration MIN_RETRY_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration MAX_RETRY_INTERVAL = Duration.ofMinutes(5);
+    private static final Duration LIST_INTERVAL = Duration.ofHours(1);
+
+    private final String name;
+    private final Destinations destinations;
+    private final ObjectStore local;
+    private final ObjectPrefix directory;
+    private final Runnable listener;
+    private final PruneJob pruneJob = new PruneJob(InstantSource.system());
+    private final WorkLoop loop;
+
+    private volatile RetentionPolicy retention = RetentionPolicy.EVERYTHING;
+    private volatile CopyState state;
+
+    // Only the loop's thread uses these.
+    private final Map<String, CopyState.Failure> failures = new HashMap<>();
+    private @Nullable OpenDestination open;
+    private Duration retryInterval = MIN_RETRY_INTERVAL;
+
+    /** The listener is called when the state may have changed. */
+    BucketCopier(String name, Destinations destinations, ObjectStore local, String node, Runnable listener) {
+        this.name = name;
+        this.destinations = destinations;
+        this.local = local;
+        this.directory = new ObjectPrefix(ControlPlaneNames.COPY_PREFIX + node + "/");
+        this.listener = listener;
+        this.state = CopyState.unknown(name);
+        this.loop = new WorkLoop("copy-" + name, this::pass);
+    }
+
+    CopyState state() {
+        return state;
+    }
+
+    void setRetention(RetentionPolicy policy) {
+        retention = policy;
+    }
+
+    /** Looks for new backups. */
+    void wake() {
+        loop.wake();
+    }
+
+    private Duration pass() throws IOException {
+        Instant now = Instant.now();
+        List<CatalogueEntry> backups = NodeDisk.backups(local).stream()
+                .filter(entry -> entry.verified() && !entry.time().isAfter(now))
+                .toList();
+        failures.keySet().retainAll(backups.stream().map(CopyState::idOf).collect(Collectors.toSet()));
+        // Backups that wait for their turn must not be forgotten once a newer one is copied.
+        var pending = new ArrayDeque<>(pending(backups, now));
+        try {
+            OpenDestination destination = destination();
+            list(destination);
+            pending = new ArrayDeque<>(pending(backups, now));
+            boolean hasCopied = false;
+            while (!pending.isEmpty()) {
+                hasCopied |= copy(destination, pending.getFirst());
+                pending.removeFirst();
+            }
+            if (hasCopied) {
+                prune(destination);
+            }
+        } catch (ProblemException | IOException | KubernetesClientException e) {
+            LOG.atWarn()
+                    .addKeyValue("destination", name)
+                    .log(
+                            "cannot copy: {}",
+                            Problems.of(e, Reason.BUCKET_NOT_FOUND).userMessage());
+            pending.forEach(entry -> failed(entry, e, false));
+        }
+        publish(state.stored());
+        if (failures.values().stream().allMatch(CopyState.Failure::isFinal)) {
+            retryInterval = MIN_RETRY_INTERVAL;
+            return LIST_INTERVAL;
+        }
+        retryInterval = Collections.min(List.of(retryInterval.multipliedBy(2), MAX_RETRY_INTERVAL));
+        return retryInterval;
+    }
+
+    /** Returns the newest backup, those after the newest copy, and those that failed. Retention has deleted the copies of others. */
+    private List<CatalogueEntry> pending(List<CatalogueEntry> newestFirst, Instant now) {
+        Map<String, CatalogueEntry> stored = state.stored().orElse(Map.of());
+        Instant newestCopy = stored.values().stream()
+                .map(CatalogueEntry::time)
+                .filter(now::isAfter)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MAX);
+        return newestFirst.stream()
+                .filter(entry -> !stored.containsKey(CopyState.idOf(entry)))
+                .filter(entry -> Optional.ofNullable(failures.get(CopyState.idOf(entry)))
+                        .map(failure -> !failure.isFinal())
+                        .orElse(entry.equals(newestFirst.getFirst())
+                                || entry.time().isAfter(newestCopy)))
+                .toList();
+    }
+
+    /** Opens the destination as it is now. While the API server is down, its last settings and credentials apply. */
+    private OpenDestination destination() throws ProblemException {
+        try {
+            OpenDestination current = destinations.openForControlPlane(name);
+            closeDestination();
+            open = current;
+            return current;
+        } catch (ProblemException | KubernetesClientException e) {
+            if (open != null
+                    && (e instanceof KubernetesClientException || e.getCause() instanceof KubernetesClientException)) {
+                return open;
+            }
+            closeDestination();
+            throw e;
+        }
+    }
+
+    /** Returns false if this backup cannot be copied, and throws if the store fails. */
+    private boolean copy(OpenDestination destination, CatalogueEntry entry) throws IOException, ProblemException {
+        ManifestSigner signer = destination.signer().orElseThrow();
+        byte[] sample = new byte[1];
+        if (!destination
+                .verifier()
+                .orElseThrow()
+                .check(sample, Optional.of(signer.sign(sample).write()), name)
+                .permits()) {
+            throw new ProblemException(
+                    Reason.SIGNATURE_INVALID,
+                    "controlPlane.trustedKeys of destination " + name + " lacks the signing key " + signer.keyId()
+                            + ", so no restore would take the copy; correct either");
+        }
+        try {
+            new EncryptingCopy(local, destination.store(), destination.encoding(), signer).run(entry, directory);
+        } catch (CopyException | SnapshotCorruptException | EncodingException e) {
+            failed(entry, e, true);
+            return false;
+        } catch (ObjectStoreException e) {
+            if (e.kind() == ObjectStoreException.Kind.UNAVAILABLE
+                    || e.kind() == ObjectStoreException.Kind.INTERRUPTED) {
+                throw e;
+            }
+            failed(entry, e, e.kind() == ObjectStoreException.Kind.ALREADY_EXISTS);
+            return false;
+        }
+        LOG.atInfo().addKeyValue("destination", name).log("copied {}", entry.key());
+        list(destination);
+        return true;
+    }
+
+    private void prune(OpenDestination destination) throws IOException {
+        PruneJob.Pass pass = pruneJob.run(destination.store(), list(destination), retention);
+        pass.notes()
+                .forEach(note -> LOG.atWarn().addKeyValue("destination", name).log("retention: {}", note));
+        for (PruneReport.Pruned pruned : pass.report().pruned()) {
+            LOG.atInfo()
+                    .addKeyValue("destination", name)
+                    .log("retention of {}: {}", pruned.entry().key(), pruned.outcome());
+        }
+        if (!pass.report().pruned().isEmpty()) {
+            list(destination);
+        }
+    }
+
+    private Catalogue list(OpenDestination destination) throws IOException {
+        Catalogue catalogue = new CatalogueReader(destination.store(), destination.verifier()).read(directory);
+        Map<String, CatalogueEntry> stored = catalogue.entries().stream()
+                .filter(entry -> entry.verified() && entry.filesDefect().isEmpty())
+                .collect(Collectors.toMap(CopyState::idOf, entry -> entry, (newer, _) -> newer));
+        failures.keySet().removeAll(stored.keySet());
+        publish(Optional.of(stored));
+        return catalogue;
+    }
+
+    private void failed(CatalogueEntry entry, Exception cause, boolean isFinal) {
+        ProblemException problem = Problems.of(cause, Reason.BUCKET_NOT_FOUND);
+        failures.compute(
+                CopyState.idOf(entry),
+                (_, last) -> new CopyState.Failure(problem, last == null ? 1 : last.attempts() + 1, isFinal));
+    }
+
+    private void publish(Optional<Map<String, CatalogueEntry>> stored) {
+        state = new CopyState(name, stored, Map.copyOf(failures));
+        listener.run();
+    }
+
+    private void closeDestination() {
+        if (open != null) {
+            open.close();
+            open = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        loop.close();
+        closeDestination();
+    }
+}

@@ -1,0 +1,77 @@
+package dev.rekindle.controller.node;
+
+import dev.rekindle.api.backup.MemberComparison;
+import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
+import dev.rekindle.api.schedule.Retention;
+import dev.rekindle.api.schema.DurationText;
+import dev.rekindle.backup.BackupOptions;
+import dev.rekindle.backup.node.KeepPlan;
+import dev.rekindle.backup.retention.RetentionPolicy;
+import dev.rekindle.controller.kube.UnknownEnumValues;
+import dev.rekindle.controller.schedule.SpecRetention;
+import dev.rekindle.controller.schedule.SpecTimetable;
+import dev.rekindle.controller.status.ProblemException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Translates the schedule into what one node does. */
+final class NodePlan {
+    private NodePlan() {}
+
+    /** Returns the node's schedule. If the cluster's is deleted or invalid, the last one stays: the defaults might keep fewer backups. */
+    static Optional<KeepPlan.Schedule> schedule(
+            ApiState api, String node, Optional<KeepPlan.Schedule> last, Instant now) {
+        Optional<EtcdBackupScheduleSpec> valid =
+                api.schedule().filter(schedule -> defect(schedule).isEmpty()).map(EtcdBackupSchedule::getSpec);
+        if (valid.isEmpty()) {
+            return last;
+        }
+        EtcdBackupScheduleSpec spec = valid.get();
+        ZoneId zone = ZoneId.of(spec.timeZone());
+        boolean suspended =
+                spec.suspend() || !api.select(spec.template().source()).contains(node);
+        Instant countsFrom = last.filter(same -> same.cron().equals(spec.schedule())
+                        && same.zone().equals(zone)
+                        && same.suspended() == suspended)
+                .map(KeepPlan.Schedule::countsFrom)
+                .orElse(now);
+        return Optional.of(new KeepPlan.Schedule(
+                spec.schedule(),
+                zone,
+                suspended,
+                countsFrom,
+                policy(spec, spec.retention()),
+                options(spec.template().memberComparison(), spec.template().timeout())));
+    }
+
+    /** Returns why the nodes cannot follow a schedule. */
+    static Optional<ProblemException> defect(EtcdBackupSchedule schedule) {
+        try {
+            UnknownEnumValues.requireKnownSpec(schedule);
+            var _ = SpecTimetable.of(
+                    schedule.getSpec().schedule(), schedule.getSpec().timeZone());
+            return Optional.empty();
+        } catch (ProblemException e) {
+            return Optional.of(e);
+        }
+    }
+
+    static RetentionPolicy copyRetention(EtcdBackupScheduleSpec spec) {
+        return policy(spec, spec.copyRetention() == null ? spec.retention() : spec.copyRetention());
+    }
+
+    private static RetentionPolicy policy(EtcdBackupScheduleSpec spec, @Nullable Retention retention) {
+        return retention == null || retention.dryRun()
+                ? RetentionPolicy.EVERYTHING
+                : SpecRetention.policy(spec, retention);
+    }
+
+    static KeepPlan.RunOptions options(MemberComparison comparison, String timeout) {
+        return new KeepPlan.RunOptions(
+                comparison == MemberComparison.SKIP ? BackupOptions.Comparison.SKIP : BackupOptions.Comparison.COMPARE,
+                DurationText.parse(timeout));
+    }
+}
