@@ -117,7 +117,7 @@ machine_wipe() {
   rm -rf "$DIR"
   mkdir -p "$DIR"/{log,cni}
   ln -s ../images "$DIR/images"
-  PAUSE_IMAGE=$(cat "$CLUSTER_DIR/pause") render containerd.toml 10-ptp.conflist
+  PAUSE_IMAGE=$(cat "$CLUSTER_DIR/pause") render containerd.toml 10-ptp.conflist kube-proxy.yaml
   machine_reboot
 }
 

@@ -41,7 +41,8 @@ public final class Await {
         until(what, deadline, LONG_PAUSE, condition, details);
     }
 
-    private static void until(
+    /** Polls with this pause between the checks. */
+    public static void until(
             String what, Duration deadline, Duration pause, BooleanSupplier condition, Supplier<String> details) {
         long end = System.nanoTime() + deadline.toNanos();
         while (!condition.getAsBoolean()) {

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -95,6 +96,18 @@ final class KubeadmCluster implements AutoCloseable {
                   -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -keyout $OUTSIDE/client.key -out $OUTSIDE/client.crt
                 """.formatted(CANARY));
         original = objects("m1");
+    }
+
+    /** Loads the operator's images, and gives the plugin the manifests that a release has. */
+    void prepareOperator() {
+        hack("images", "--changed", "cli", "controller");
+        List.of("cli", "controller")
+                .forEach(image -> hack("cluster", "load", REPOSITORY + "/target/images/" + image + ".tar"));
+        hack("release.d/manifests", outside.path() + "/program/lib/rekindle/share/manifests");
+    }
+
+    List<String> bucketKeys() {
+        return Objects.requireNonNull(bucket).requests().keys("backups");
     }
 
     /** Creates the keys by the page, and backs these nodes up to the bucket. */

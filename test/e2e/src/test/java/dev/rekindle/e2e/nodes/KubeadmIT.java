@@ -45,8 +45,7 @@ class KubeadmIT {
     @Test
     @Order(1)
     void restoresLostDataWithWhatTheDaemonSetLeft() {
-        cluster.hack("images", "--changed", "cli");
-        cluster.hack("cluster", "load", KubeadmCluster.REPOSITORY + "/target/images/cli.tar");
+        cluster.prepareOperator();
         cluster.run("m1", "cd " + KubeadmCluster.REPOSITORY + "\n" + page("Install", 0));
         Await.pollSlowly(
                 "a backup",
@@ -59,6 +58,34 @@ class KubeadmIT {
 
         cluster.awaitReady("m1");
         cluster.run("m1", "kubectl -n rekindle-nodes delete daemonset rekindle-keep --cascade=foreground");
+    }
+
+    @Test
+    @Order(7)
+    void upgradesTheDaemonSetAndListsItsBackups() {
+        String install = "cd " + KubeadmCluster.REPOSITORY + "\n";
+        cluster.run(
+                "m4",
+                "kubectl delete node m1 --ignore-not-found; rm -f /var/lib/rekindle/*\n" + install
+                        + page("Install", 0));
+        Await.pollSlowly(
+                "a backup",
+                TIMEOUT,
+                () -> cluster.run("m4", page("Monitor", 0)).out().contains("\"BackedUp\""));
+
+        cluster.run("m4", install + """
+            kubectl apply --server-side -k config/default
+            kubectl wait --for=condition=Established crd --all
+            kubectl apply --server-side -k config/control-plane
+            kubectl -n rekindle-nodes wait ebs/control-plane --for=jsonpath='{.status.completed}'=2 --timeout=4m
+            """);
+
+        assertThat(cluster.run("m4", "kubectl -n rekindle-nodes get eb -o json")
+                        .json()
+                        .path("items"))
+                .as("the old snapshot, and a new backup with the node's files")
+                .extracting(backup -> backup.at("/status/node/files").size())
+                .startsWith(1, 2);
     }
 
     @Test
