@@ -217,22 +217,22 @@ spec:
       request.userInfo.username + ' needs the verb patch on the subresource scale of the clients that this stops: ' + variables.clients.map(c, c.kind + ' ' + c.name).join(', ')
   validations:
   - expression: >-
-      variables.clients.transformList(i, c, i / 2 == 0, c).all(c,
+      [0, 1].filter(i, i < variables.clients.size()).map(i, variables.clients[i]).all(c,
         authorizer.group('apps').resource(c.kind.lowerAscii() + 's').subresource('scale').namespace(request.namespace).name(c.name).check('patch').allowed())
     messageExpression: variables.refusal
     reason: Forbidden
   - expression: >-
-      variables.clients.transformList(i, c, i / 2 == 1, c).all(c,
+      [2, 3].filter(i, i < variables.clients.size()).map(i, variables.clients[i]).all(c,
         authorizer.group('apps').resource(c.kind.lowerAscii() + 's').subresource('scale').namespace(request.namespace).name(c.name).check('patch').allowed())
     messageExpression: variables.refusal
     reason: Forbidden
   - expression: >-
-      variables.clients.transformList(i, c, i / 2 == 2, c).all(c,
+      [4, 5].filter(i, i < variables.clients.size()).map(i, variables.clients[i]).all(c,
         authorizer.group('apps').resource(c.kind.lowerAscii() + 's').subresource('scale').namespace(request.namespace).name(c.name).check('patch').allowed())
     messageExpression: variables.refusal
     reason: Forbidden
   - expression: >-
-      variables.clients.transformList(i, c, i / 2 == 3, c).all(c,
+      [6, 7].filter(i, i < variables.clients.size()).map(i, variables.clients[i]).all(c,
         authorizer.group('apps').resource(c.kind.lowerAscii() + 's').subresource('scale').namespace(request.namespace).name(c.name).check('patch').allowed())
     messageExpression: variables.refusal
     reason: Forbidden
