@@ -69,7 +69,7 @@ public enum Reason {
             "NothingFound",
             Meaning.SUCCESS,
             "The policy has found no etcd yet, so it protects nothing. A new etcd is backed up immediately.",
-            "Label your etcd StatefulSets, if any. For the cluster's own etcd in static pods, use config/static-pods."),
+            "Label your etcd StatefulSets, if any. No policy covers the cluster's own etcd: kubectl rekindle status shows whether its nodes back it up."),
     ETCD_CLUSTERS_NOT_SERVED(
             "EtcdClustersNotServed",
             Meaning.RETRIED,

@@ -106,9 +106,9 @@ record PolicyStatusTransitions(EtcdBackupPolicy policy, Instant now) {
     private static String nothingFoundMessage(List<String> staticPods) {
         return "no etcd found yet, so this policy backs up nothing"
                 + (staticPods.isEmpty()
-                        ? "; policies do not back up the cluster's own datastore: use config/static-pods-k3s for the etcd of k3s; MicroK8s uses dqlite, not etcd"
+                        ? "; policies do not back up the cluster's own datastore: for the etcd of k3s, config/control-plane-k3s does; MicroK8s uses dqlite, not etcd"
                         : "; the cluster's own etcd runs in static pods (" + String.join(", ", staticPods)
-                                + "), which policies do not back up; use config/static-pods (RKE2: config/static-pods-rke2)");
+                                + "), which policies do not back up; kubectl rekindle status shows whether its nodes do");
     }
 
     private static Reason reason(

@@ -362,7 +362,7 @@ class PolicyReconcilerIT {
         fixture.staticPod("etcd-m1");
         assertThat(fixture.reconcile(policy).message())
                 .contains(
-                        "the cluster's own etcd runs in static pods (etcd-m1), which policies do not back up; use config/static-pods");
+                        "the cluster's own etcd runs in static pods (etcd-m1), which policies do not back up; kubectl rekindle status shows");
     }
 
     @Test

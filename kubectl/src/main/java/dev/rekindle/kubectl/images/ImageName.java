@@ -1,18 +1,20 @@
 package dev.rekindle.kubectl.images;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
-/** An image of a release, without a registry: {@code rekindle/NAME:TAG@DIGEST}. */
+/** An image of a release, without a registry: {@code rekindle/NAME:TAG@DIGEST}. The digest is empty in a clone's manifests. */
 public record ImageName(String name, String tag, String digest) {
     private static final Pattern PATTERN =
-            Pattern.compile("(?<![\\w/.-])rekindle/([a-z]+):([\\w.-]+)@(sha256:[0-9a-f]{64})");
+            Pattern.compile("(?<![\\w/.-])rekindle/([a-z]+):([\\w.-]+)(?:@(sha256:[0-9a-f]{64}))?");
 
-    /** Returns the images that a text names by digest, each once. */
+    /** Returns the images that a text names, each once. */
     public static List<ImageName> findAll(String text) {
         return PATTERN.matcher(text)
                 .results()
-                .map(match -> new ImageName(match.group(1), match.group(2), match.group(3)))
+                .map(match ->
+                        new ImageName(match.group(1), match.group(2), Objects.requireNonNullElse(match.group(3), "")))
                 .distinct()
                 .toList();
     }
@@ -20,6 +22,11 @@ public record ImageName(String name, String tag, String digest) {
     /** Puts the registry before every image that a text names. */
     public static String relocateAll(String text, RegistryAddress registry) {
         return PATTERN.matcher(text).replaceAll(registry + "/$0");
+    }
+
+    /** Returns the name as the manifests have it. */
+    public String reference() {
+        return digest.isEmpty() ? toString() : this + "@" + digest;
     }
 
     String repository() {

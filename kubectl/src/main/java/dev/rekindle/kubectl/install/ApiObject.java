@@ -77,6 +77,19 @@ record ApiObject(ObjectKind kind, ObjectNode json) {
         });
     }
 
+    /** Returns a workload whose pods pull with this Secret, unless the name is empty. */
+    ApiObject withPullSecret(String secret) {
+        return secret.isEmpty()
+                ? this
+                : with(copy -> {
+                    copy.withObject("/metadata/annotations").put("rekindle.dev/pull-secret", secret);
+                    copy.withObject("/spec/template/spec")
+                            .putArray("imagePullSecrets")
+                            .addObject()
+                            .put("name", secret);
+                });
+    }
+
     ApiObject withoutFinalizer(String finalizer) {
         return withoutItems("/metadata/finalizers", one -> one.asText().equals(finalizer));
     }

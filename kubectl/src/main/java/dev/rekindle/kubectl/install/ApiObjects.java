@@ -49,7 +49,7 @@ record ApiObjects(KubernetesClient client) {
         return list(kind, Cluster.SYSTEM_NAMESPACE);
     }
 
-    private List<ApiObject> list(ObjectKind kind, String namespace) {
+    List<ApiObject> list(ObjectKind kind, String namespace) {
         var objects = new ArrayList<ApiObject>();
         String token = "";
         do {

@@ -57,18 +57,10 @@ record ControllerDeployment(ApiObject object) {
     }
 
     ApiObject withPullSecret(String name) {
-        return name.isEmpty()
-                ? object
-                : object.with(json -> {
-                    json.withObject("/metadata/annotations").put("rekindle.dev/pull-secret", name);
-                    json.withObject(POD)
-                            .putArray("imagePullSecrets")
-                            .addObject()
-                            .put("name", name);
-                    json.at(POD + "/containers/0/env")
-                            .valueStream()
-                            .filter(variable -> variable.path("name").asText().equals("REKINDLE_PULL_SECRET"))
-                            .forEach(variable -> ((ObjectNode) variable).put("value", name));
-                });
+        return object.withPullSecret(name)
+                .with(json -> json.at(POD + "/containers/0/env")
+                        .valueStream()
+                        .filter(variable -> variable.path("name").asText().equals("REKINDLE_PULL_SECRET"))
+                        .forEach(variable -> ((ObjectNode) variable).put("value", name)));
     }
 }

@@ -20,8 +20,9 @@ import java.util.Optional;
 record ImageDelivery(ImageOptions options, ReleaseFiles release, Invocation invocation) {
 
     /** Returns the images that it delivered. */
-    List<ImageName> run() throws IOException, InterruptedException {
-        List<LocalImage> images = find();
+    List<ImageName> run(boolean withNodes) throws IOException, InterruptedException {
+        release.requireDigests();
+        List<LocalImage> images = find(withNodes);
         Optional<RegistryAddress> registry = options.registry();
         List<Node> nodes = options.only && registry.isPresent()
                 ? List.of()
@@ -39,14 +40,18 @@ record ImageDelivery(ImageOptions options, ReleaseFiles release, Invocation invo
         return images.stream().map(LocalImage::name).toList();
     }
 
-    private List<LocalImage> find() throws IOException {
+    private List<LocalImage> find(boolean withNodes) throws IOException {
         try {
             var images = new ArrayList<>(LocalImage.findAll(
-                    release.images(), options.folder == null ? release.imageFolders() : List.of(options.folder)));
-            if (options.only) {
-                // config/static-pods and config/console need these, the operator does not.
-                LocalImage controller = images.get(release.images().indexOf(release.controllerImage()));
+                    release.images(withNodes),
+                    options.folder == null ? release.imageFolders() : List.of(options.folder)));
+
+            LocalImage controller = images.get(release.images().indexOf(release.controllerImage()));
+            if (!withNodes) {
+                // A later install can then add the control plane without the archives.
                 controller.sibling("cli").ifPresent(images::add);
+            }
+            if (options.only) {
                 controller.sibling("console").ifPresent(images::add);
             }
             return images;

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         description = {
             "Install or upgrade the operator.",
-            "An upgrade keeps the pull secret, and your policy, destinations and claims."
+            "An upgrade keeps the pull secret, and your policy, schedules, destinations and claims. It adds no access to nodes without --control-plane."
         },
         footer = {
             "",
@@ -42,7 +42,7 @@ public final class InstallCommand implements Subcommand {
             names = "--protect",
             order = 3,
             description =
-                    "Back up every etcd hourly to a volume. The controller may then read Secrets in every namespace.")
+                    "Back up every etcd hourly to a volume. The controller may then read Secrets in every namespace. A new install includes --control-plane if the cluster allows it.")
     private boolean protect;
 
     @Option(
@@ -60,6 +60,16 @@ public final class InstallCommand implements Subcommand {
     private @Nullable String pullSecret;
 
     @Option(
+            names = "--control-plane",
+            order = 6,
+            description =
+                    "Back up the cluster's own etcd hourly to the disks of its nodes. A pod on each runs as root and mounts the node's files.")
+    private boolean controlPlane;
+
+    @Option(names = "--no-control-plane", order = 7, description = "Neither add nor upgrade those pods.")
+    private boolean noControlPlane;
+
+    @Option(
             names = "--dry-run",
             arity = "0..1",
             fallbackValue = "client",
@@ -74,13 +84,15 @@ public final class InstallCommand implements Subcommand {
             fallbackValue = "true",
             paramLabel = "false",
             order = 21,
-            description = "Wait until the controller is ready. Default: true.")
+            description =
+                    "Wait until the controller is ready, and with --protect or --control-plane until each control-plane node has a backup. Default: true.")
     private boolean waitUntilReady = true;
 
     @Option(names = "--timeout", paramLabel = "TIME", order = 22, description = "Limit for each wait. Default: 3m.")
     private Duration timeout = Duration.ofMinutes(3);
 
-    record Result(String version, List<String> images) {}
+    /** The last field has the control-plane nodes on which this command has seen a backup. */
+    record Result(String version, List<String> images, List<String> backedUpNodes) {}
 
     @Override
     public void run(Invocation invocation) throws IOException, InterruptedException {
@@ -97,8 +109,10 @@ public final class InstallCommand implements Subcommand {
         images.validate();
         ImageOptions.reject(!Set.of("none", "client").contains(dryRun), "install supports only --dry-run=client");
         ImageOptions.reject(
-                images.only && (protect || pullSecret != null || isDryRun()),
-                "--images-only excludes --protect, --pull-secret and --dry-run");
+                images.only && (protect || controlPlane || pullSecret != null || isDryRun()),
+                "--images-only excludes --protect, --control-plane, --pull-secret and --dry-run");
+        ImageOptions.reject(
+                controlPlane && noControlPlane, "--control-plane and --no-control-plane exclude each other");
         ImageOptions.reject(!protect && !storageClass.isEmpty(), "--storage-class needs --protect");
         ImageOptions.reject(
                 pullSecret != null && !OPTIONAL_NAME.matcher(pullSecret).matches(),
@@ -108,12 +122,20 @@ public final class InstallCommand implements Subcommand {
                 "Rekindle is always installed in rekindle-system; omit --namespace");
     }
 
+    private Optional<ControlPlanePlan.Choice> controlPlaneChoice() {
+        if (controlPlane) {
+            return Optional.of(ControlPlanePlan.Choice.REQUIRED);
+        }
+        return noControlPlane ? Optional.of(ControlPlanePlan.Choice.NEVER) : Optional.empty();
+    }
+
     private boolean isDryRun() {
         return dryRun.equals("client");
     }
 
     private void deliverOnly(ReleaseFiles release, Invocation invocation) throws IOException, InterruptedException {
-        Result result = result(release, new ImageDelivery(images, release, invocation).run(), images.registry());
+        Result result = result(
+                release, new ImageDelivery(images, release, invocation).run(false), images.registry(), List.of());
         Console console = invocation.console();
         if (console.isStructured()) {
             console.document(result);
@@ -128,7 +150,12 @@ public final class InstallCommand implements Subcommand {
         Console console = invocation.console();
         var api = new ApiObjects(invocation.cluster().client());
         InstallPlan plan = InstallPlan.create(
-                api, release, new InstallPlan.Request(images, Optional.ofNullable(pullSecret), protect, storageClass));
+                api,
+                release,
+                new InstallPlan.Request(
+                        images, Optional.ofNullable(pullSecret), protect, storageClass, controlPlaneChoice()),
+                console);
+        boolean withNodes = plan.hasControlPlane();
         if (isDryRun()) {
             console.document(new ObjectList(
                     "v1", "List", plan.objects().stream().map(ApiObject::json).toList()));
@@ -138,7 +165,7 @@ public final class InstallCommand implements Subcommand {
                 !plan.hasImages() && !images.skip && !images.delivers(),
                 "the cluster needs this release's images: add --registry REGISTRY, or --load for a test cluster");
         if (images.delivers()) {
-            new ImageDelivery(images, release, invocation).run();
+            new ImageDelivery(images, release, invocation).run(withNodes);
         }
         console.progress("applying " + plan.objects().size() + " objects in context '"
                 + invocation.cluster().context() + "'");
@@ -149,18 +176,35 @@ public final class InstallCommand implements Subcommand {
         if (waitUntilReady) {
             poller.await(() -> Rollout.check(api));
         }
-        report(console, api, result(release, release.images(), plan.registry()));
+        Optional<ApiObject> schedule = Optional.empty();
+        // A plain upgrade must not fail because one node is down.
+        if (waitUntilReady && withNodes && (protect || controlPlane)) {
+            poller.await(() -> NodeRollout.check(api));
+            schedule = api.get(ObjectId.NODE_SCHEDULE);
+        }
+        report(
+                console,
+                api,
+                plan,
+                schedule,
+                result(
+                        release,
+                        release.images(withNodes),
+                        plan.registry(),
+                        schedule.map(NodeRollout::backedUp).orElse(List.of())));
     }
 
     record ObjectList(String apiVersion, String kind, List<ObjectNode> items) {}
 
-    private void report(Console console, ApiObjects api, Result result) {
+    private void report(
+            Console console, ApiObjects api, InstallPlan plan, Optional<ApiObject> nodeSchedule, Result result) {
         if (console.isStructured()) {
             console.document(result);
         }
         console.line("Rekindle " + result.version() + (waitUntilReady ? " is running in " : " is applied to ")
                 + Cluster.SYSTEM_NAMESPACE + ".");
-        if (protect) {
+        nodeSchedule.map(NodeRollout::describe).ifPresent(console::line);
+        if (plan.hasPolicy()) {
             console.line("The EtcdBackupPolicy default backs up each etcd that it finds.");
         }
         if (api.all(ObjectKind.POLICY).isEmpty() && api.all(ObjectKind.SCHEDULE).isEmpty()) {
@@ -172,11 +216,13 @@ public final class InstallCommand implements Subcommand {
         }
     }
 
-    private static Result result(ReleaseFiles release, List<ImageName> names, Optional<RegistryAddress> registry)
+    private static Result result(
+            ReleaseFiles release, List<ImageName> names, Optional<RegistryAddress> registry, List<String> backedUpNodes)
             throws IOException {
         String prefix = registry.map(address -> address + "/").orElse("");
         return new Result(
                 release.controllerImage().tag(),
-                names.stream().map(name -> prefix + name + "@" + name.digest()).toList());
+                names.stream().map(name -> prefix + name.reference()).toList(),
+                backedUpNodes);
     }
 }

@@ -2,10 +2,13 @@ package dev.rekindle.kubectl.install;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Applies manifests in an order in which each finds what it needs. */
 record Installer(ApiObjects api, Poller poller) {
@@ -23,8 +26,9 @@ record Installer(ApiObjects api, Poller poller) {
                 .sorted(Comparator.comparingInt(object -> switch (object.kind().name()) {
                     case "Namespace", "CustomResourceDefinition" -> 0;
                     case "EtcdBackupDestination" -> 3;
-                    case "EtcdBackupPolicy" -> 4;
-                    case "Deployment" -> 5;
+                    case "EtcdBackupPolicy", "EtcdBackupSchedule" -> 4;
+                    case "DaemonSet" -> 5;
+                    case "Deployment" -> 6;
                     default -> object.kind().apiVersion().equals(ObjectKind.ADMISSION) ? 1 : 2;
                 }))
                 .toList();
@@ -45,7 +49,27 @@ record Installer(ApiObjects api, Poller poller) {
                             && live.condition("Established", "True").isEmpty(),
                     "the API server to serve ");
         }
-        ordered(objects).stream().skip(first.size()).forEach(this::apply);
+        for (ApiObject object : ordered(objects).subList(first.size(), objects.size())) {
+            poller.await(() -> tryApply(object));
+        }
+    }
+
+    /** For a moment after an upgrade, the older CRD and admission policy still reject the control plane's schedule. */
+    private Optional<Poller.Pending> tryApply(ApiObject object) {
+        try {
+            apply(object);
+            return Optional.empty();
+        } catch (KubernetesClientException e) {
+            if (!object.is(ObjectKind.SCHEDULE)
+                    || !Pattern.compile("controlPlane|schedule-access")
+                            .matcher(String.valueOf(e.getMessage()))
+                            .find()) {
+                throw e;
+            }
+            return Optional.of(new Poller.Pending(
+                    "the API server to accept " + object.id(),
+                    "repeat the install; the last answer was: " + e.getMessage()));
+        }
     }
 
     private void awaitWhile(ObjectId id, Predicate<ApiObject> pending, String what) throws InterruptedException {

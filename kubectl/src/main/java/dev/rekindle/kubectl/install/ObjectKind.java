@@ -11,6 +11,7 @@ record ObjectKind(String apiVersion, String name) {
     static final ObjectKind SCHEDULE = rekindle("EtcdBackupSchedule");
     static final ObjectKind CLAIM = core("PersistentVolumeClaim");
     static final ObjectKind NAMESPACE = core("Namespace");
+    static final ObjectKind NODE = core("Node");
     static final ObjectKind POD = core("Pod");
     static final ObjectKind SECRET = core("Secret");
     static final ObjectKind CRD = new ObjectKind("apiextensions.k8s.io/v1", "CustomResourceDefinition");

@@ -1,9 +1,8 @@
 package dev.rekindle.kubectl.install;
 
-import dev.rekindle.common.process.ExitCode;
-import dev.rekindle.kubectl.failure.PluginException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,27 +47,32 @@ record Protection(List<ApiObject> objects) {
             }
         }
         needed.removeIf(object -> api.exists(object.id()));
-        if (needed.contains(claim)) {
-            requireStorageClass(claim.text("/spec/storageClassName"), api.all(STORAGE_CLASS));
-        }
+
         return needed;
     }
 
-    private static void requireStorageClass(String wanted, List<ApiObject> classes) {
+    /** Returns why a missing claim would get no volume. The next step depends on whether the operator is installed anyway. */
+    Optional<Obstacle> obstacle(ApiObjects api, boolean installs) {
+        ApiObject claim = only(ObjectKind.CLAIM);
+        return missing(api).contains(claim)
+                ? checkStorageClass(claim.text("/spec/storageClassName"), api.all(STORAGE_CLASS), installs)
+                : Optional.empty();
+    }
+
+    private static Optional<Obstacle> checkStorageClass(String wanted, List<ApiObject> classes, boolean installs) {
         if (classes.stream()
                 .anyMatch(one -> wanted.isEmpty() ? isDefault(one) : one.name().equals(wanted))) {
-            return;
+            return Optional.empty();
         }
-        throw new PluginException(
-                ExitCode.TARGET,
+        return Optional.of(new Obstacle(
                 "NoStorageClass",
                 "--protect needs a volume, and the cluster has no "
-                        + (wanted.isEmpty() ? "default StorageClass" : "StorageClass " + wanted)
-                        + "; nothing was changed",
+                        + (wanted.isEmpty() ? "default StorageClass" : "StorageClass " + wanted),
                 classes.isEmpty()
-                        ? "install without --protect, create an EtcdBackupDestination named default for a bucket or a node directory, then run: kubectl rekindle install --protect"
+                        ? (installs ? "" : "install without --protect, ")
+                                + "create an EtcdBackupDestination named default for a bucket or a node directory, then run: kubectl rekindle install --protect"
                         : "add --storage-class with one of: "
-                                + classes.stream().map(ApiObject::name).collect(Collectors.joining(", ")));
+                                + classes.stream().map(ApiObject::name).collect(Collectors.joining(", "))));
     }
 
     private static boolean isDefault(ApiObject storageClass) {

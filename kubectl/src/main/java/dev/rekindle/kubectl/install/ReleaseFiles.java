@@ -5,6 +5,7 @@ import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.images.ImageName;
 import dev.rekindle.kubectl.images.RegistryAddress;
+import dev.rekindle.kubectl.view.ControlPlaneKind;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,15 +29,22 @@ record ReleaseFiles(Path home) {
     }
 
     List<ImageName> images() throws IOException {
-        List<ImageName> images = ImageName.findAll(read("install.yaml"));
-        if (images.isEmpty()) {
+        return images(false);
+    }
+
+    List<ImageName> images(boolean withNodes) throws IOException {
+        return ImageName.findAll(read("install.yaml") + (withNodes ? read("control-plane.yaml") : ""));
+    }
+
+    /** Refuses the manifests of a clone, against which no archive can be verified. */
+    void requireDigests() throws IOException {
+        if (images().stream().anyMatch(image -> image.digest().isEmpty())) {
             throw new PluginException(
                     ExitCode.ENVIRONMENT,
                     "NoManifests",
                     "the manifests in " + home + " name no image by digest, so they are not those of a release",
                     DOWNLOAD);
         }
-        return images;
     }
 
     ImageName controllerImage() throws IOException {
@@ -54,7 +62,14 @@ record ReleaseFiles(Path home) {
     }
 
     List<ApiObject> operator(boolean mutatingPolicies, Optional<RegistryAddress> registry) throws IOException {
-        String yaml = read(mutatingPolicies ? "install.yaml" : "install-before-1.36.yaml");
+        return relocated(read(mutatingPolicies ? "install.yaml" : "install-before-1.36.yaml"), registry);
+    }
+
+    List<ApiObject> controlPlane(String nodeLabel, Optional<RegistryAddress> registry) throws IOException {
+        return relocated(read("control-plane.yaml").replace(ControlPlaneKind.KUBEADM.nodeLabel(), nodeLabel), registry);
+    }
+
+    private static List<ApiObject> relocated(String yaml, Optional<RegistryAddress> registry) {
         return parse(
                 registry.map(address -> ImageName.relocateAll(yaml, address)).orElse(yaml));
     }

@@ -24,19 +24,22 @@ record Remainder(String what, String why) {
         api.all(ObjectKind.DESTINATION)
                 .forEach(destination -> left.add(of(destination, "locates the backups in " + location(destination))));
         api.all(GUARD).forEach(guard -> left.add(of(guard, "guards a restored etcd again after the next install")));
-        List<ApiObject> content = namespaceContent(api);
-        content.forEach(object -> left.add(of(
-                object,
-                switch (object.kind().name()) {
-                    case "PersistentVolumeClaim" -> "may hold backups";
-                    case "Secret" -> "may hold credentials or keys for backups";
-                    default -> "not part of the install";
-                })));
-        if (!content.isEmpty()) {
-            left.add(new Remainder(ObjectId.SYSTEM_NAMESPACE.toString(), "deleting it deletes its claims and Secrets"));
+        for (ObjectId namespace : List.of(ObjectId.SYSTEM_NAMESPACE, ObjectId.NODE_NAMESPACE)) {
+            List<ApiObject> content = namespaceContent(api, namespace.name());
+            content.forEach(object -> left.add(of(
+                    object,
+                    switch (object.kind().name()) {
+                        case "PersistentVolumeClaim" -> "may hold backups";
+                        case "Secret" -> "may hold credentials or keys for backups";
+                        default ->
+                            object.label("app.kubernetes.io/name").equals(ObjectId.NODE_DAEMON_SET.name())
+                                    ? "backs up the control plane without the operator"
+                                    : "not part of the install";
+                    })));
+            if (!content.isEmpty()) {
+                left.add(new Remainder(namespace.toString(), "deleting it deletes its claims and Secrets"));
+            }
         }
-        api.get(ObjectKind.DAEMON_SET.named("rekindle-nodes", "rekindle-keep"))
-                .ifPresent(keep -> left.add(of(keep, "backs up the control plane without the operator")));
         counted(
                         manifests.stream()
                                 .filter(object -> object.is(ObjectKind.CRD) && api.exists(object.id()))
@@ -48,7 +51,7 @@ record Remainder(String what, String why) {
     }
 
     /** Returns what would be lost with the namespace. Any claim counts, because only its files could show that it is empty. */
-    static List<ApiObject> namespaceContent(ApiObjects api) {
+    static List<ApiObject> namespaceContent(ApiObjects api, String namespace) {
         return Stream.of(
                         ObjectKind.CLAIM,
                         ObjectKind.SECRET,
@@ -60,7 +63,7 @@ record Remainder(String what, String why) {
                         ObjectKind.JOB,
                         new ObjectKind("apps/v1", "StatefulSet"),
                         new ObjectKind("batch/v1", "CronJob"))
-                .flatMap(kind -> api.inSystemNamespace(kind).stream())
+                .flatMap(kind -> api.list(kind, namespace).stream())
                 .filter(Remainder::belongsToUser)
                 .toList();
     }

@@ -6,11 +6,13 @@ import dev.rekindle.kubectl.terminal.Console;
 import dev.rekindle.kubectl.terminal.Invocation;
 import dev.rekindle.kubectl.terminal.Subcommand;
 import dev.rekindle.kubectl.terminal.Table;
+import dev.rekindle.kubectl.view.ControlPlaneKind;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -21,7 +23,7 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         description = {
             "Remove everything but the backups.",
-            "Schedules and policies are deleted. EtcdBackups, destinations, claims, Secrets and the CRDs stay, so a later install can restore."
+            "Schedules and policies are deleted. EtcdBackups, destinations, claims, Secrets and the CRDs stay, so a later install can restore. So do the files on control-plane nodes."
         })
 public final class UninstallCommand implements Subcommand {
     @Option(
@@ -46,8 +48,14 @@ public final class UninstallCommand implements Subcommand {
                     "kubectl rekindle uninstall --help");
         }
         ReleaseFiles release = ReleaseFiles.locate();
-        List<ApiObject> manifests = Stream.concat(
-                        release.operator(true, Optional.empty()).stream(), release.protection().stream())
+        List<ApiObject> manifests = Stream.of(
+                        release.operator(true, Optional.empty()),
+                        release.protection(),
+                        release.controlPlane(ControlPlaneKind.KUBEADM.nodeLabel(), Optional.empty()))
+                .flatMap(List::stream)
+                // These two may be those of config/static-pods, which stays.
+                .filter(object -> !Set.of(ObjectId.NODE_NAMESPACE, ObjectId.NODE_DAEMON_SET)
+                        .contains(object.id()))
                 .toList();
         Console console = invocation.console();
         var api = new ApiObjects(invocation.cluster().client());

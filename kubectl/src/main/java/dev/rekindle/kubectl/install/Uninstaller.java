@@ -1,5 +1,6 @@
 package dev.rekindle.kubectl.install;
 
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.failure.PluginException;
@@ -7,12 +8,13 @@ import dev.rekindle.kubectl.terminal.Console;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Removes Rekindle and keeps its backups. Every step can be repeated, so a second run completes an interrupted one.
  *
- * <p>Only the controller deletes stored backups. It has stopped before any finalizer or CRD is removed.
+ * <p>Only the controller and the nodes' pods delete stored backups. They have stopped before any finalizer or CRD is removed.
  */
 record Uninstaller(ApiObjects api, Console console, Poller poller) {
 
@@ -34,6 +36,7 @@ record Uninstaller(ApiObjects api, Console console, Poller poller) {
         api.all(ObjectKind.BACKUP).forEach(backup -> api.edit(backup, Uninstaller::retained));
         poller.await(this::runningBackup);
         stopController();
+        removeControlPlane();
         // Until it stopped, the controller could create backups and mark others for deletion.
         api.all(ObjectKind.BACKUP)
                 .forEach(backup ->
@@ -48,9 +51,28 @@ record Uninstaller(ApiObjects api, Console console, Poller poller) {
         if (definitions) {
             removeDefinitions(manifests);
         }
-        if (Remainder.namespaceContent(api).isEmpty()) {
-            api.deleteAll(api.get(ObjectId.SYSTEM_NAMESPACE).filter(namespace -> !namespace.isDeleted()).stream());
-        }
+        api.deleteAll(Stream.of(ObjectId.SYSTEM_NAMESPACE, ObjectId.NODE_NAMESPACE)
+                .flatMap(id -> api.get(id).stream())
+                .filter(namespace -> !namespace.isDeleted()
+                        && Remainder.namespaceContent(api, namespace.name()).isEmpty()));
+    }
+
+    /** Stops the pods first: without the schedule they would prune by the defaults. The next install lists the files again. */
+    private void removeControlPlane() throws InterruptedException {
+        NodeDaemonSet.find(api).filter(NodeDaemonSet::hasAgent).ifPresent(nodes -> {
+            api.delete(ObjectId.NODE_DAEMON_SET);
+            console.progress(
+                    "the control plane gets no more backups; those in " + nodes.directory() + " on its nodes stay");
+        });
+        awaitPodsGone(() -> NodeDaemonSet.pods(api));
+        api.all(ObjectKind.BACKUP).stream().filter(Uninstaller::isOnNode).forEach(backup -> {
+            api.edit(backup, live -> retained(live).withoutFinalizer(ControlPlaneNames.FINALIZER));
+            api.delete(backup.id());
+        });
+    }
+
+    private static boolean isOnNode(ApiObject backup) {
+        return backup.json().at("/spec/source").has("controlPlane");
     }
 
     private boolean controllerRuns() {
@@ -70,7 +92,7 @@ record Uninstaller(ApiObjects api, Console console, Poller poller) {
             return Optional.empty();
         }
         return api.all(ObjectKind.BACKUP).stream()
-                .filter(backup -> backup.text("/status/phase").equals("Running"))
+                .filter(backup -> backup.text("/status/phase").equals("Running") && !isOnNode(backup))
                 .findFirst()
                 .map(
                         backup -> new Poller.Pending(
@@ -103,7 +125,11 @@ record Uninstaller(ApiObjects api, Console console, Poller poller) {
     }
 
     private void awaitPodsGone(Workload workload) throws InterruptedException {
-        poller.await(() -> workload.pods(api)
+        awaitPodsGone(() -> workload.pods(api));
+    }
+
+    private void awaitPodsGone(Supplier<Stream<ApiObject>> pods) throws InterruptedException {
+        poller.await(() -> pods.get()
                 .findFirst()
                 .map(pod -> new Poller.Pending(
                         pod.id() + " to stop", "check the pod's node, then run again: kubectl rekindle uninstall")));

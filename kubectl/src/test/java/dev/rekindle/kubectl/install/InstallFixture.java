@@ -50,13 +50,22 @@ abstract class InstallFixture {
         }
         api.all(ObjectKind.RESTORE).forEach(this::purge);
         UninstallBlockers.etcdClusters(api).forEach(this::purge);
+        Stream.of(ObjectKind.NODE, ObjectKind.DAEMON_SET, ObjectKind.POD)
+                .flatMap(kind -> api.all(kind).stream())
+                .forEach(this::purge);
         plugin.run("uninstall", "--definitions").orFail();
-        api.get(ObjectId.SYSTEM_NAMESPACE)
-                .ifPresent(live -> api.client()
-                        .raw(
-                                "/api/v1/namespaces/rekindle-system/finalize",
-                                "PUT",
-                                live.with(json -> json.remove("spec")).json().toString()));
+        Stream.of(ObjectId.SYSTEM_NAMESPACE, ObjectId.NODE_NAMESPACE)
+                .flatMap(id -> api.get(id).stream())
+                .forEach(this::finishDeletion);
+    }
+
+    /** Does for a deleted namespace what kube-controller-manager would. */
+    void finishDeletion(ApiObject live) {
+        api.client()
+                .raw(
+                        "/api/v1/namespaces/" + live.name() + "/finalize",
+                        "PUT",
+                        live.with(json -> json.remove("spec")).json().toString());
     }
 
     void purge(ApiObject object) {
@@ -88,7 +97,10 @@ abstract class InstallFixture {
     }
 
     void setStatus(ObjectId id, String yaml) {
-        KubernetesClient writer = id.kind().apiVersion().startsWith("rekindle") ? plugin.controller() : plugin.admin();
+        setStatus(id.kind().apiVersion().startsWith("rekindle") ? plugin.controller() : plugin.admin(), id, yaml);
+    }
+
+    void setStatus(KubernetesClient writer, ObjectId id, String yaml) {
         ObjectNode status = writer.getKubernetesSerialization().unmarshal("status: " + yaml, ObjectNode.class);
         writer.raw(
                 id.kind().path(id.namespace()) + "/" + id.name() + "/status",

@@ -24,17 +24,19 @@ final class TestRelease {
         var images = new ArrayList<>(TestArchive.write(folder.resolve("images"), "controller", "1.0"));
         images.addAll(TestArchive.write(folder.resolve("images"), "localize", "1.0", "1.0-root"));
         images.addAll(TestArchive.write(folder.resolve("images"), "cli", "1.0"));
-        for (String name : List.of("install.yaml", "install-before-1.36.yaml")) {
+        for (String name : List.of("install.yaml", "install-before-1.36.yaml", "control-plane.yaml")) {
             Path file = manifests.resolve(name);
             Files.writeString(
                     file,
-                    Pattern.compile("rekindle/(controller|localize):[\\w.@:-]+")
+                    Pattern.compile("rekindle/(controller|localize|cli):[\\w.@:-]+")
                             .matcher(Files.readString(file))
                             .replaceAll(match -> {
                                 ImageName image = images.get(
-                                        match.group(1).equals("controller")
-                                                ? 0
-                                                : match.group().contains("-root") ? 2 : 1);
+                                        switch (match.group(1)) {
+                                            case "controller" -> 0;
+                                            case "cli" -> 3;
+                                            default -> match.group().contains("-root") ? 2 : 1;
+                                        });
                                 return image + "@" + image.digest();
                             }));
         }

@@ -16,9 +16,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +41,7 @@ class AccessPageIT {
 
     private static final String CREATOR = "rekindle-backup-creator";
     private static final String RESTORER = "rekindle-restorer";
+    private static final String CONTROL_PLANE = "rekindle-control-plane-backup";
     private static final String EDITOR = "rekindle-destination-editor";
 
     private static final Map<Probe, String> PEOPLE = Map.of(
@@ -95,7 +99,7 @@ class AccessPageIT {
     @Sampled(oneIn = 1)
     void pageMatchesAccessOfEachRole() throws IOException {
         var rows = new StringBuilder();
-        for (String role : PermissionsTable.roleNames(ROOT.resolve("config/rbac/people.yaml"))) {
+        for (String role : otherRoles()) {
             // These two kinds of roles only extend another role.
             List<String> roles = role.contains("endpoint")
                     ? List.of(role, CREATOR)
@@ -115,7 +119,7 @@ class AccessPageIT {
 
             | who | snapshots | credentials | pods and images | deletion of backups |
             |---|---|---|---|---|
-            """ + rows
+            """ + rows + controlPlaneTable()
                 + new PermissionsTable(policies, ROOT.resolve("config")).text();
         if (System.getProperty("rekindle.docs", "").equals("write")) {
             Files.writeString(PAGE, page);
@@ -126,6 +130,49 @@ class AccessPageIT {
                 .as("stale; run: hack/test -Drekindle.docs=write '*Page'{Test,IT}")
                 .content()
                 .isEqualTo(page);
+    }
+
+    private static List<String> otherRoles() throws IOException {
+        return PermissionsTable.roleNames(ROOT.resolve("config/rbac/people.yaml")).stream()
+                .filter(role -> !role.equals(CONTROL_PLANE))
+                .toList();
+    }
+
+    private String controlPlaneTable() throws IOException {
+        policies.applyDirectory("control-plane", "");
+        var who = new LinkedHashMap<String, ApiUser>();
+        otherRoles().forEach(role -> who.put("`" + role + "`", boundUser(_ -> "", role)));
+        who.put("all of these together", boundUser(_ -> "", otherRoles().toArray(String[]::new)));
+        who.put("the controller, with `config/protection`", account);
+        Set<String> withoutVerb = Set.copyOf(who.keySet());
+        who.put(
+                "`" + CONTROL_PLANE + "` with `rekindle-backup-manager` and `" + EDITOR + "`",
+                boundUser(_ -> "", CONTROL_PLANE, "rekindle-backup-manager", EDITOR));
+        who.put("a node's agent", api.serviceAccount(ControlPlaneProbes.NODES, "rekindle-node"));
+        who.put("a cluster administrator", api.admin());
+
+        var table = new StringBuilder(
+                "\n## Who can reach the control plane's backups\n\nEach role was bound cluster-wide. Nobody can restore one into another etcd.\n\n| who | allowed |\n|---|---|\n");
+        var created = new ArrayList<>(new ControlPlaneProbes(api.client()).prepare());
+        created.addAll(api.client()
+                .resourceList(Files.readString(ROOT.resolve("config/protection/role.yaml")))
+                .create());
+        try {
+            policies.awaitPermission(account, "", rule("rekindle.dev", "etcdbackupschedules", "update"));
+            who.forEach((name, user) -> {
+                List<String> allowed = new ControlPlaneProbes(policies.as(user)).allowed();
+                assertThat(allowed)
+                        .as(name)
+                        .noneMatch(action -> withoutVerb.contains(name)
+                                ? !action.equals("sees them")
+                                : action.startsWith("restores"));
+                table.append(
+                        "| " + name + " | " + (allowed.isEmpty() ? "nothing" : String.join("; ", allowed)) + " |\n");
+            });
+        } finally {
+            api.client().resourceList(created).delete();
+        }
+        return table.toString();
     }
 
     private String controllerRows() throws IOException {
@@ -248,9 +295,13 @@ class AccessPageIT {
 
     /** Roles for destinations are bound in the cluster, all others in the namespace. */
     private ApiUser testUser(String... roles) {
+        return boundUser(role -> role.matches("rekindle-(destination|object)-.*") ? "" : policies.namespace(), roles);
+    }
+
+    private ApiUser boundUser(UnaryOperator<String> namespaceOfRole, String... roles) {
         ApiUser user = api.user("user-" + users++ + "-" + policies.namespace());
         for (String role : roles) {
-            String namespace = role.matches("rekindle-(destination|object)-.*") ? "" : policies.namespace();
+            String namespace = namespaceOfRole.apply(role);
             api.client()
                     .resource("""
                 apiVersion: rbac.authorization.k8s.io/v1

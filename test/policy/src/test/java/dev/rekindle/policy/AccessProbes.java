@@ -216,7 +216,7 @@ final class AccessProbes {
         return object("EtcdBackup", name, "source: {" + source + "}, destination: {name: d}");
     }
 
-    private static String object(String kind, String name, String spec) {
+    static String object(String kind, String name, String spec) {
         return API + "kind: " + kind + "\nmetadata: {name: " + name + "}\nspec: {" + spec + "}\n";
     }
 }

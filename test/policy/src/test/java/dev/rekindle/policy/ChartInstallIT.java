@@ -152,6 +152,31 @@ class ChartInstallIT {
         }
     }
 
+    @Test
+    @Tag("soak")
+    void installsControlPlaneWithoutVolumeAndUpgradeKeepsItsSchedule() throws IOException {
+        try (var api = KubernetesApi.startEmpty(ApiServer.Mutation.ENFORCED)) {
+            release.connect(api);
+            String install = install().replace("protection.enabled", "controlPlane.enabled")
+                    + " --take-ownership --force-conflicts";
+            String schedule = " -n rekindle-nodes etcdbackupschedules.rekindle.dev/control-plane ";
+            release.run("kubectl apply -k config/static-pods");
+            assertThat(release.shell(install).run().err()).contains("--keep-last=24", "delete daemonset rekindle-keep");
+
+            assertThat(release.run("kubectl -n rekindle-nodes delete daemonset rekindle-keep; " + install))
+                    .contains("mounts / read-only", "needs a StorageClass");
+            release.run("kubectl patch" + schedule + "--type=merge -p 'spec: {retention: {keepLast: 200}}'");
+            release.run(release.documented("helm", "Upgrade").strip() + " --set controlPlane.schedule.schedule=@daily");
+
+            assertThat(release.run(
+                            "kubectl get" + schedule + "-o jsonpath='{.spec.schedule} {.spec.retention.keepLast}'"))
+                    .isEqualTo("@daily 200");
+            release.run(release.documented("helm", "Uninstall")
+                    + release.documented("uninstall", "Only the control plane"));
+            assertThat(release.run("kubectl get daemonsets,pvc -A -o name")).isEmpty();
+        }
+    }
+
     private String install() throws IOException {
         return release.documented("helm", "Install").lines().findFirst().orElseThrow();
     }

@@ -129,8 +129,14 @@ class InstallIT {
                         .replace(": rekindle/", ": registry.example/ours-")
                         .replace("pull-secret: \"\"", "pull-secret: login"));
 
-        for (String install :
-                List.of("default", "protection", "before-1.36", "static-pods", "static-pods-k3s", "console")) {
+        for (String install : List.of(
+                "default",
+                "protection",
+                "before-1.36",
+                "static-pods",
+                "static-pods-k3s",
+                "control-plane-k3s",
+                "console")) {
             assertThat(policies.rendered(copy.resolve(install)))
                     .as(install)
                     .contains("image: registry.example/ours-")

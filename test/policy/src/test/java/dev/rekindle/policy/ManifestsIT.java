@@ -95,6 +95,18 @@ class ManifestsIT {
         assertThat(images(overlay("static-pods"))).containsExactly(mirrored("cli:7.1.0"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"control-plane, 1.36.0", "control-plane-k3s, 1.36.0+rke2r1"})
+    void chartAddsTheControlPlaneAsKustomizeDoes(String directory, String kubernetes) throws IOException {
+        Map<String, JsonNode> overlay = overlay(directory);
+
+        assertThat(images(overlay)).containsExactly(mirrored("cli:7.1.0"), mirrored("controller:7.1.0"));
+        assertSame(
+                objects(TEMPLATE + "--show-only templates/control-plane.yaml --kube-version " + kubernetes
+                        + " --set controlPlane.enabled=true,registry=registry.example.com,pullSecret=registry-login"),
+                overlay);
+    }
+
     @Test
     void overlayMovesTheImageOfTheConsole() throws IOException {
         assertThat(images(overlay("console"))).containsExactly(mirrored("console:7.1.0"));

@@ -29,7 +29,7 @@ record PermissionsTable(AdmissionFixture policies, Path config) {
     String text() throws IOException {
         Map<String, String> rules = rulesByRole();
         var text = new StringBuilder(
-                "\n## What each variant of the install grants\n\n| `config/` | roles of the controller | access to nodes | open ports |\n|---|---|---|---|\n");
+                "\n## What each variant of the install grants\n\n| `config/` | roles of the controller or the nodes' agents | access to nodes | open ports |\n|---|---|---|---|\n");
         for (Path file : files("kustomization.yaml")) {
             String variant = config.relativize(file).getName(0).toString();
             if (!PARTS_OF_DEFAULT.contains(variant) && !Files.readString(file).contains("kind: Component")) {
