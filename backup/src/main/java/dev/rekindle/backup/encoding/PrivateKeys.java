@@ -5,10 +5,10 @@ import com.google.crypto.tink.InsecureSecretKeyAccess;
 import com.google.crypto.tink.KeyStatus;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.TinkJsonProtoKeysetFormat;
-import com.google.crypto.tink.hybrid.HpkeParameters;
 import com.google.crypto.tink.hybrid.HpkePrivateKey;
 import com.google.crypto.tink.hybrid.HybridConfig2026;
 import dev.rekindle.backup.encoding.EncodingException.Reason;
+import dev.rekindle.common.keys.KeyPairText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -31,14 +31,8 @@ public final class PrivateKeys {
     /** Generates a key: X25519 with HKDF-SHA-256 and AES-256-GCM (RFC 9180). */
     public static PrivateKeys generate() {
         try {
-            var parameters = HpkeParameters.builder()
-                    .setKemId(HpkeParameters.KemId.DHKEM_X25519_HKDF_SHA256)
-                    .setKdfId(HpkeParameters.KdfId.HKDF_SHA256)
-                    .setAeadId(HpkeParameters.AeadId.AES_256_GCM)
-                    .setVariant(HpkeParameters.Variant.TINK)
-                    .build();
-            return of(KeysetHandle.generateNew(parameters, HybridConfig2026.get()), "the generated key");
-        } catch (GeneralSecurityException | EncodingException e) {
+            return parse(KeyPairText.forEncryption().privateKey(), "the generated key");
+        } catch (EncodingException e) {
             throw new IllegalStateException("HPKE is not available in this JVM", e);
         }
     }

@@ -7,20 +7,15 @@ import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.TextOutput;
+import dev.rekindle.common.keys.KeyFileWriter;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.recovery.failure.ErrorReports;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
-import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -73,14 +68,8 @@ final class KeyGenerateCommand implements Subcommand {
     }
 
     static void write(Path file, String text, String mode) throws CommandFailedException {
-        var permissions = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode));
-        try (FileChannel channel =
-                FileChannel.open(file, Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW), permissions)) {
-            ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
+        try {
+            KeyFileWriter.create(file, text, mode);
         } catch (FileAlreadyExistsException e) {
             throw new ErrorReport(
                             ExitCode.TARGET,

@@ -6,11 +6,11 @@ import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.TextOutput;
+import dev.rekindle.common.keys.RecoveryFile;
 import dev.rekindle.common.text.UserInput;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.recovery.lookup.KeyFiles;
-import dev.rekindle.recovery.lookup.RecoveryFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ final class KeyRecoveryCommand implements Subcommand {
         for (Path key : keys.verifying()) {
             verifyKeys.add(UserInput.decode(Files.readAllBytes(key)));
         }
-        var recovery = new RecoveryFile(UserInput.value(location), decryptKeys, verifyKeys);
+        var recovery = new RecoveryFile(UserInput.value(location), decryptKeys, verifyKeys, Optional.empty());
         // The keys are checked as a restore will read them.
         var _ = new KeyFiles(List.of(), List.of(), Optional.of(recovery)).verifier();
         String name = String.valueOf(file.getFileName());

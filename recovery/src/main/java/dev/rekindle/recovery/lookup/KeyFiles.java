@@ -6,6 +6,9 @@ import dev.rekindle.backup.encoding.PrivateKeys;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.ManifestVerifier;
 import dev.rekindle.backup.manifest.ManifestVerifier.Demand;
+import dev.rekindle.common.keys.RecoveryFile;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +30,15 @@ public record KeyFiles(List<Path> verifying, List<Path> decrypting, Optional<Rec
 
     public KeyFiles(List<Path> verifying, List<Path> decrypting) {
         this(verifying, decrypting, Optional.empty());
+    }
+
+    /** Reads a recovery file. An error quotes none of it. */
+    public static RecoveryFile readRecovery(Path file) throws IOException, CommandFailedException {
+        try {
+            return RecoveryFile.read(file);
+        } catch (RecoveryFile.UnusableException e) {
+            throw ErrorReport.usage(String.valueOf(e.getMessage()), e.next()).asException();
+        }
     }
 
     /** Returns the verifier, or empty if signatures are ignored. */

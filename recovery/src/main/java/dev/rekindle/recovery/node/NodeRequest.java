@@ -1,9 +1,9 @@
 package dev.rekindle.recovery.node;
 
+import dev.rekindle.common.keys.RecoveryFile;
 import dev.rekindle.common.text.ShellWord;
 import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.recovery.lookup.KeyFiles;
-import dev.rekindle.recovery.lookup.RecoveryFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +37,7 @@ public record NodeRequest(
 
     KeyFiles keys() throws IOException, CommandFailedException {
         Optional<RecoveryFile> recovery = recoveryFile.isPresent()
-                ? Optional.of(RecoveryFile.read(Path.of(recoveryFile.get())))
+                ? Optional.of(KeyFiles.readRecovery(Path.of(recoveryFile.get())))
                 : Optional.empty();
         return new KeyFiles(
                 verifyKeys.stream().map(Path::of).toList(),
