@@ -1,6 +1,5 @@
 package dev.rekindle.kubectl;
 
-import dev.rekindle.kubectl.cluster.EtcdRef;
 import dev.rekindle.kubectl.install.InstallCommand;
 import dev.rekindle.kubectl.install.UninstallCommand;
 import dev.rekindle.kubectl.operation.cli.BackupCommand;
@@ -82,7 +81,6 @@ final class RootCommand {
                         .sortOptions(false)
                         .abbreviateSynopsis(true));
         return root.registerConverter(Duration.class, new DurationConverter())
-                .registerConverter(EtcdRef.class, EtcdRef::parse)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setOverwrittenOptionsAllowed(true)
                 .setExpandAtFiles(false);

@@ -53,7 +53,8 @@ class TimelineTest {
                         keys[run],
                         "",
                         List.of(),
-                        List.of()))
+                        List.of(),
+                        null))
                 .toList()
                 .reversed());
     }

@@ -48,13 +48,29 @@ public record Deletion(HasMetadata resource, DeletionPolicy policy) {
     /** Says what is lost and what stays. */
     public String consequence() {
         return switch (resource) {
+            case EtcdBackup backup when ControlPlane.owns(backup) -> consequenceOnNode(backup);
             case EtcdBackup backup -> consequenceFor(backup);
+            case EtcdBackupSchedule schedule
+            when ControlPlane.owns(schedule) ->
+                "the nodes stop copying, go back to hourly backups, and DELETE all but the last 24 and one a day for a week. Existing copies are kept";
             case EtcdBackupSchedule schedule
             when schedule.getMetadata().getLabels().containsKey(MetadataKeys.POLICY_LABEL) ->
                 "its backups are kept. Its EtcdBackupPolicy recreates it, unless the etcd has the annotation rekindle.dev/backup=disabled";
             case EtcdBackupSchedule _ -> "it takes no more backups. Its existing backups are kept";
             default -> "only this record is deleted. etcd's data and the archived data are kept";
         };
+    }
+
+    private String consequenceOnNode(EtcdBackup backup) {
+        return Optional.ofNullable(backup.getStatus())
+                .map(EtcdBackupStatus::node)
+                .filter(node -> !node.files().isEmpty())
+                .map(node -> "the snapshot " + node.files().getFirst().path()
+                        + (policy == DeletionPolicy.DELETE
+                                ? " is DELETED for good from node " + node.name()
+                                        + ", with the files saved beside it. Copies in buckets are kept"
+                                : " is kept on node " + node.name() + ", which then lists it again"))
+                .orElse("it has not completed, and no node has reported a file of it");
     }
 
     private String consequenceFor(EtcdBackup backup) {
@@ -84,8 +100,8 @@ public record Deletion(HasMetadata resource, DeletionPolicy policy) {
                         || policy != backup.getSpec().deletionPolicy())) {
             var finalizers = new LinkedHashSet<>(backup.getMetadata().getFinalizers());
             // The controller adds its finalizer only after it has seen the policy. That is too late, and the snapshot
-            // would stay.
-            if (policy == DeletionPolicy.DELETE && !backup.isMarkedForDeletion()) {
+            // would stay. A node has its own.
+            if (policy == DeletionPolicy.DELETE && !backup.isMarkedForDeletion() && !ControlPlane.owns(backup)) {
                 finalizers.add(MetadataKeys.BACKUP_FINALIZER);
             }
             namespace.patch(

@@ -1,6 +1,7 @@
 package dev.rekindle.kubectl.operation;
 
 import dev.rekindle.api.backup.EtcdBackup;
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.cluster.EtcdRef;
 import dev.rekindle.kubectl.failure.PluginException;
@@ -27,7 +28,10 @@ public record NamespaceClient(KubernetesClient client, String name) {
                 .orElseThrow(() -> PluginException.notFound(
                         "there is no " + HasMetadata.getKind(type) + " '" + resource + "' in namespace " + name,
                         type == EtcdBackup.class
-                                ? command("list")
+                                ? (ControlPlane.hasBackup(this, resource)
+                                        ? "it is a backup of the control plane; repeat the command with -n "
+                                                + ControlPlaneNames.NAMESPACE
+                                        : command("list"))
                                 : "kubectl get " + HasMetadata.getFullResourceName(type) + " -n " + name));
     }
 

@@ -2,10 +2,12 @@ package dev.rekindle.kubectl.operation;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.rekindle.api.backup.ControlPlaneNodes;
 import dev.rekindle.api.schedule.Concurrency;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.api.schedule.Retention;
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.kubectl.cluster.EtcdRef;
 import dev.rekindle.kubectl.failure.PluginException;
 import java.util.List;
@@ -47,20 +49,27 @@ public final class Schedules {
     /** Builds a schedule that starts at once. Each etcd gets its own minute, so that backups do not all start together. */
     public static EtcdBackupSchedule hourly(
             String namespace, @Nullable String name, EtcdRef etcd, BackupRequest backups) {
-        var schedule = new EtcdBackupSchedule();
-        schedule.setMetadata(
-                ResourceNames.metadata(namespace, requireNonNullElse(name, ResourceNames.stem(etcd.name()))));
         String cron = Math.floorMod((namespace + "/" + etcd).hashCode(), 60) + " * * * *";
+        return build(
+                namespace, requireNonNullElse(name, ResourceNames.stem(etcd.name())), cron, backups, DEFAULT_RETENTION);
+    }
+
+    /** Builds the control plane's schedule, with what its nodes do without one. */
+    public static EtcdBackupSchedule ofNodes() {
+        return build(
+                ControlPlaneNames.NAMESPACE,
+                ControlPlaneNames.ETCD,
+                "17 * * * *",
+                BackupRequest.ofNodes(ControlPlaneNodes.all(), List.of(), BackupRequest.DEFAULT_TIME_LIMIT),
+                new Retention(24, null, 7, null, null, null, null, 1, "0s", false));
+    }
+
+    private static EtcdBackupSchedule build(
+            String namespace, String name, String cron, BackupRequest backups, Retention retention) {
+        var schedule = new EtcdBackupSchedule();
+        schedule.setMetadata(ResourceNames.metadata(namespace, name));
         schedule.setSpec(new EtcdBackupScheduleSpec(
-                cron,
-                "UTC",
-                false,
-                true,
-                null,
-                Concurrency.FORBID,
-                backups.template(),
-                DEFAULT_RETENTION,
-                FAILED_HISTORY));
+                cron, "UTC", false, true, null, Concurrency.FORBID, backups.template(), retention, FAILED_HISTORY));
         return schedule;
     }
 
@@ -88,7 +97,8 @@ public final class Schedules {
                                 part("up to a total of ", retention.maxTotalSize(), ""))
                         .flatMap(Optional::stream)
                         .collect(Collectors.joining(", "))
-                + ", and all younger than " + retention.minAge() + "; its other backups are deleted";
+                + (retention.minAge().equals("0s") ? "" : ", and all younger than " + retention.minAge())
+                + "; its other backups are deleted";
     }
 
     private static Optional<String> part(String prefix, @Nullable Object value, String suffix) {
@@ -104,6 +114,11 @@ public final class Schedules {
             @Nullable Retention retention) {
         /** Returns the changed schedule, without status and server-side metadata. */
         public EtcdBackupSchedule applyTo(EtcdBackupSchedule schedule) {
+            return applyTo(schedule, schedule.getSpec().copyRetention());
+        }
+
+        /** Also sets the retention of the control plane's copies. */
+        public EtcdBackupSchedule applyTo(EtcdBackupSchedule schedule, @Nullable Retention copyRetention) {
             EtcdBackupScheduleSpec old = schedule.getSpec();
             var changed = new EtcdBackupSchedule();
             changed.setMetadata(ResourceNames.metadata(
@@ -118,7 +133,8 @@ public final class Schedules {
                     old.concurrency(),
                     backups.applyTo(old.template()),
                     retention,
-                    old.failedHistoryLimit()));
+                    old.failedHistoryLimit(),
+                    copyRetention));
             return changed;
         }
     }

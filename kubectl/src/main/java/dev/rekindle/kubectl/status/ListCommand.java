@@ -1,5 +1,6 @@
 package dev.rekindle.kubectl.status;
 
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.cluster.EtcdRef;
 import dev.rekindle.kubectl.terminal.Console;
@@ -8,6 +9,7 @@ import dev.rekindle.kubectl.terminal.Subcommand;
 import dev.rekindle.kubectl.terminal.Table;
 import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.view.BackupSummary;
+import dev.rekindle.kubectl.view.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -26,7 +28,11 @@ import picocli.CommandLine.Parameters;
         description =
                 "The newest backup comes last. One that was discovered in a store is not verified yet; a restore always verifies it.",
         footerHeading = "%nExamples:%n",
-        footer = {"  kubectl rekindle list statefulset/etcd -n team-a", "  kubectl rekindle list -A -o json"})
+        footer = {
+            "  kubectl rekindle list statefulset/etcd -n team-a",
+            "  kubectl rekindle list control-plane",
+            "  kubectl rekindle list -A -o json"
+        })
 public final class ListCommand implements Subcommand {
     @Parameters(arity = "0..1", paramLabel = "ETCD", description = "Only the backups of this etcd, as status names it.")
     private @Nullable String etcd;
@@ -45,8 +51,15 @@ public final class ListCommand implements Subcommand {
         List<BackupSummary> backups =
                 BackupSummary.list(cluster, allNamespaces ? Optional.empty() : Optional.of(cluster.namespace()))
                         .stream()
-                        .filter(backup -> name.map(backup::belongsTo).orElse(true))
+                        .filter(backup -> name.map(backup::belongsTo).orElse(true)
+                                || backup.etcd().equals(etcd))
                         .toList();
+        // An etcd of this name in the user's own namespace comes first.
+        if (backups.isEmpty()
+                && ControlPlaneNames.ETCD.equals(etcd)
+                && invocation.explicitNamespace().isEmpty()) {
+            backups = Scope.ifAllowed(() -> BackupSummary.listOfNodes(cluster)).orElse(List.of());
+        }
         Console console = invocation.console();
         if (console.isStructured()) {
             console.document(Map.of("items", backups));
@@ -77,7 +90,7 @@ public final class ListCommand implements Subcommand {
                     backup.verified() ? "yes" : "no",
                     backup.revision() == 0 ? "" : Long.toString(backup.revision()),
                     backup.displaySize(),
-                    backup.destination(),
+                    backup.place(),
                     Text.age(Duration.between(backup.time(), now))));
         }
         return table;

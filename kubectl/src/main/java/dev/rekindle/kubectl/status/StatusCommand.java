@@ -1,5 +1,6 @@
 package dev.rekindle.kubectl.status;
 
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.kubectl.terminal.Console;
 import dev.rekindle.kubectl.terminal.Invocation;
 import dev.rekindle.kubectl.terminal.Subcommand;
@@ -7,13 +8,16 @@ import dev.rekindle.kubectl.terminal.Table;
 import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.view.BackupSummary;
 import dev.rekindle.kubectl.view.ClusterStatus;
+import dev.rekindle.kubectl.view.ControlPlaneStatus;
 import dev.rekindle.kubectl.view.StatusQuery;
 import dev.rekindle.kubectl.view.Trouble;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -23,7 +27,7 @@ import picocli.CommandLine.Option;
         header = "Show every etcd: last verified backup, next run and trouble.",
         description = {
             "Reads all namespaces, or the context's if you may not. The worst etcd comes first. The exit code is 0 even if an etcd is in trouble.",
-            "It finds EtcdClusters, StatefulSets, and whatever a backup or schedule names. It does not find the control plane's static pods."
+            "It finds EtcdClusters, StatefulSets, and whatever a backup or schedule names. The cluster's own etcd is control-plane, with a row for each node."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  kubectl rekindle status", "  kubectl rekindle status -n team-a -o json"})
@@ -58,6 +62,11 @@ public final class StatusCommand implements Subcommand {
         if (!troubles.isEmpty()) {
             console.line("\n" + String.join("\n", troubles));
         }
+        Trouble note = status.controlPlaneNote();
+        if (note != null) {
+            console.line("\n" + ControlPlaneNames.ETCD + ": " + note.message()
+                    + (note.next().isEmpty() ? "" : "; run: " + console.withConnection(note.next())));
+        }
         if (status.namespace() != null
                 && (allNamespaces || invocation.explicitNamespace().isEmpty())) {
             console.progress("note: you may not read all namespaces, so this is only " + where);
@@ -75,20 +84,42 @@ public final class StatusCommand implements Subcommand {
 
     private static Table table(ClusterStatus status, Instant now) {
         var table = new Table("NAMESPACE", "ETCD", "STATE", "LAST VERIFIED", "AGE", "NEXT RUN");
+        Function<Instant, String> age = time -> Text.age(Duration.between(time, now));
         for (ClusterStatus.Etcd etcd : status.etcds()) {
             BackupSummary last = etcd.lastVerified();
+            ControlPlaneStatus plane = etcd.controlPlane();
             table.row(
                     etcd.namespace(),
                     etcd.etcd(),
                     etcd.state().toString(),
-                    last == null ? "" : last.name(),
-                    last == null ? "" : Text.age(Duration.between(last.time(), now)),
-                    etcd.nextRun() == null ? "" : due(Duration.between(now, etcd.nextRun())));
+                    plane == null ? name(last) : plane.describe(age),
+                    last == null ? "" : age.apply(last.time()),
+                    due(etcd.nextRun(), now));
+            if (plane != null) {
+                for (ControlPlaneStatus.Node node : plane.nodes()) {
+                    BackupSummary own = node.lastVerified();
+                    table.row(
+                            etcd.namespace(),
+                            "  node/" + node.name(),
+                            node.state().toString(),
+                            name(own),
+                            own == null ? "" : age.apply(own.time()),
+                            due(node.nextRun(), now));
+                }
+            }
         }
         return table;
     }
 
-    private static String due(Duration wait) {
+    private static String name(@Nullable BackupSummary backup) {
+        return backup == null ? "" : backup.name();
+    }
+
+    private static String due(@Nullable Instant run, Instant now) {
+        if (run == null) {
+            return "";
+        }
+        Duration wait = Duration.between(now, run);
         return wait.isNegative() ? Text.age(wait.negated()) + " late" : "in " + Text.age(wait);
     }
 

@@ -1,5 +1,6 @@
 package dev.rekindle.kubectl.view;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,9 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param troubles those of the controller, destinations and policies
  * @param unreadable the kinds that the user may not read, and that are therefore not checked
  * @param etcds worst first
+ * @param controlPlaneNote why the cluster's own etcd is not among them, if the user can tell
  */
 public record ClusterStatus(
-        String context, @Nullable String namespace, List<Trouble> troubles, List<String> unreadable, List<Etcd> etcds) {
+        String context,
+        @Nullable String namespace,
+        List<Trouble> troubles,
+        List<String> unreadable,
+        List<Etcd> etcds,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Trouble controlPlaneNote) {
     /** One etcd. */
     public record Etcd(
             String namespace,
@@ -22,7 +29,9 @@ public record ClusterStatus(
             @Nullable BackupSummary lastVerified,
             @Nullable Instant nextRun,
             List<Trouble> troubles,
-            List<Schedule> schedules) {}
+            List<Schedule> schedules,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ControlPlaneStatus controlPlane) {}
 
     /** A schedule that is not suspended. */
     public record Schedule(String name, String schedule, String timeZone) {}

@@ -1,5 +1,6 @@
 package dev.rekindle.kubectl.view;
 
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.kubectl.cluster.EtcdRef;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,14 +35,23 @@ final class EtcdFacts {
     }
 
     ClusterStatus.Etcd summarize(Set<String> unreadable, Set<EtcdRef.Kind> listedOwners, Instant now) {
-        List<Trouble> failures = failures(now);
+        Optional<ControlPlaneFacts> nodes = etcd.equals(ControlPlaneNames.ETCD)
+                ? Optional.of(new ControlPlaneFacts(schedules.stream().findFirst(), backups, now))
+                : Optional.empty();
+        List<Trouble> failures =
+                failures(nodes.map(ControlPlaneFacts::failures).orElseGet(() -> scheduleFailures(now)));
         EtcdState state = state(!failures.isEmpty(), isDeleted(unreadable, listedOwners), unreadable);
+        if (state == EtcdState.PROTECTED
+                && nodes.filter(ControlPlaneFacts::awaitsFirstBackups).isPresent()) {
+            state = EtcdState.PENDING;
+        }
         var troubles =
                 new ArrayList<>(runningRestores().map(this::describeRestore).toList());
         if (state != EtcdState.DELETED) {
             troubles.addAll(failures);
         }
         troubles.addAll(policyAdvice);
+        nodes.ifPresent(facts -> troubles.addAll(facts.advice(!unreadable.contains("etcdbackupschedules"))));
         lastRestore().filter(EtcdFacts::isUndone).map(this::describeRestore).ifPresent(troubles::add);
         return new ClusterStatus.Etcd(
                 namespace,
@@ -56,7 +66,8 @@ final class EtcdFacts {
                 activeSchedules()
                         .map(schedule -> new ClusterStatus.Schedule(
                                 schedule.name(), schedule.text("/spec/schedule"), schedule.text("/spec/timeZone")))
-                        .toList());
+                        .toList(),
+                nodes.map(ControlPlaneFacts::status).orElse(null));
     }
 
     private EtcdState state(boolean failing, boolean isDeleted, Set<String> unreadable) {
@@ -105,14 +116,19 @@ final class EtcdFacts {
                                 backup -> Set.of("Pending", "Queued", "Running").contains(backup.phase()));
     }
 
-    private List<Trouble> failures(Instant now) {
-        var failures = new ArrayList<Trouble>();
-        Instant lastSuccess = lastVerified().map(BackupSummary::time).orElse(Instant.MIN);
-        activeSchedules()
-                .forEach(schedule -> scheduleFailure(schedule, now)
-                        .ifPresent(message -> failures.add(new Trouble(
+    private List<Trouble> scheduleFailures(Instant now) {
+        return activeSchedules()
+                .flatMap(schedule -> scheduleFailure(schedule, now)
+                        .map(message -> new Trouble(
                                 "schedule " + schedule.name() + ": " + message,
-                                describe("etcdbackupschedules", schedule.name())))));
+                                describe("etcdbackupschedules", schedule.name())))
+                        .stream())
+                .toList();
+    }
+
+    private List<Trouble> failures(List<Trouble> ofSchedules) {
+        var failures = new ArrayList<>(ofSchedules);
+        Instant lastSuccess = lastVerified().map(BackupSummary::time).orElse(Instant.MIN);
         // A schedule repeats the failure of its backup, and a policy that of its schedule.
         if (failures.isEmpty()) {
             backups.stream()

@@ -87,7 +87,9 @@ final class EtcdIndex {
     }
 
     void addRestore(Resource restore) {
-        if (!restore.is("/spec/dryRun") && !restore.phase().equals("Refused")) {
+        if (!restore.is("/spec/dryRun")
+                && !restore.phase().equals("Refused")
+                && !restore.has("/spec/target/controlPlane")) {
             facts(restore.namespace(), restore.etcd("/spec/target")).restores.add(restore);
         }
     }

@@ -53,8 +53,10 @@ final class RecentBackups {
         String backups = Cluster.API + "/namespaces/" + schedule.namespace() + "/etcdbackups/";
         return new History(
                 schedule.text("/metadata/uid"),
-                Stream.of("/status/lastSuccess/backup", "/status/lastRun/backup")
-                        .map(schedule::text)
+                Stream.concat(
+                                Stream.of("/status/lastSuccess/backup", "/status/lastRun/backup")
+                                        .map(schedule::text),
+                                schedule.each("/status/nodes").map(node -> node.text("/lastSuccess/backup")))
                         .filter(name -> !name.isEmpty())
                         .distinct()
                         .flatMap(name ->

@@ -1,6 +1,7 @@
 package dev.rekindle.kubectl.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.kubectl.cluster.EtcdRef;
 import java.time.Instant;
 import java.util.Locale;
@@ -61,9 +62,12 @@ public record Resource(JsonNode json) {
                 .findFirst();
     }
 
-    /** Returns the etcd that a source or target names, such as {@code statefulset/etcd}. */
+    /** Returns the etcd that a source or target names, such as {@code statefulset/etcd} or {@code control-plane}. */
     public String etcd(String pointer) {
         JsonNode reference = json.at(pointer);
+        if (reference.has("controlPlane")) {
+            return ControlPlaneNames.ETCD;
+        }
         return Stream.of("etcdCluster", "statefulSet", "endpoints", "owner")
                 .filter(reference::has)
                 .map(kind -> kindOf(kind, reference.path(kind)) + "/"

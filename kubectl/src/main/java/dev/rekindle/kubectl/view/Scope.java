@@ -2,6 +2,7 @@ package dev.rekindle.kubectl.view;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.failure.PluginException;
 import java.net.URLEncoder;
@@ -21,6 +22,11 @@ public record Scope(Cluster cluster, Optional<String> namespace) {
 
     public static Scope all(Cluster cluster) {
         return new Scope(cluster, Optional.empty());
+    }
+
+    /** Returns the namespace of the control plane's schedule and backups. */
+    public static Scope ofNodes(Cluster cluster) {
+        return new Scope(cluster, Optional.of(ControlPlaneNames.NAMESPACE));
     }
 
     /** Returns the result of a query, or empty if the user lacks the right. */

@@ -1,6 +1,7 @@
 package dev.rekindle.kubectl.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.cluster.EtcdRef;
 import java.time.Instant;
@@ -23,7 +24,7 @@ public final class StatusQuery {
         this.scope = scope;
     }
 
-    /** Reads the given namespace. Without one it reads all, or the context's if the user may not. */
+    /** Reads the given namespace. Without one it reads all, or else the context's and the control plane's. */
     public static ClusterStatus read(Cluster cluster, Optional<String> namespace, Instant now) {
         cluster.requireInstalled();
         boolean all = namespace.isEmpty()
@@ -31,10 +32,10 @@ public final class StatusQuery {
                         .isPresent();
         var scope = all ? Scope.all(cluster) : new Scope(cluster, Optional.of(namespace.orElseGet(cluster::namespace)));
         scope.requireExists();
-        return new StatusQuery(scope).read(now);
+        return new StatusQuery(scope).read(namespace.isEmpty(), now);
     }
 
-    private ClusterStatus read(Instant now) {
+    private ClusterStatus read(boolean withControlPlane, Instant now) {
         Cluster cluster = scope.cluster();
         var index = new EtcdIndex();
         list(scope, "/apis/operator.etcd.io/v1alpha1", "etcdclusters").forEach(index::addEtcdCluster);
@@ -51,6 +52,11 @@ public final class StatusQuery {
         policies.forEach(index::addPolicy);
         RecentBackups.read(scope, schedules).forEach(index::addBackup);
         index.addPods(this::podsOf);
+        boolean coversNodes =
+                scope.namespace().map(ControlPlaneNames.NAMESPACE::equals).orElse(true);
+        if (withControlPlane && !coversNodes) {
+            addControlPlane(index, Scope.ofNodes(cluster));
+        }
 
         var troubles = new ArrayList<Trouble>();
         optional(
@@ -73,15 +79,28 @@ public final class StatusQuery {
                 .forEach(policy -> troubles.add(new Trouble(
                         "policy " + policy.name() + ": " + policy.message(),
                         "kubectl describe etcdbackuppolicies.rekindle.dev " + policy.name())));
+        List<ClusterStatus.Etcd> etcds = index.summarize(unreadable, now)
+                .filter(etcd -> etcd.controlPlane() != null
+                        || scope.namespace().map(etcd.namespace()::equals).orElse(true))
+                .toList();
+        boolean lacksControlPlane = coversNodes && etcds.stream().allMatch(etcd -> etcd.controlPlane() == null);
         return new ClusterStatus(
                 cluster.context(),
                 scope.namespace().orElse(null),
                 troubles,
                 List.copyOf(unreadable),
-                index.summarize(unreadable, now)
-                        .filter(etcd ->
-                                scope.namespace().map(etcd.namespace()::equals).orElse(true))
-                        .toList());
+                etcds,
+                lacksControlPlane ? ControlPlaneSetup.explain(cluster).orElse(null) : null);
+    }
+
+    /** Adds nothing for a tenant, and does not tell them. */
+    private static void addControlPlane(EtcdIndex index, Scope nodes) {
+        Scope.ifAllowed(() -> nodes.list(Cluster.API, "etcdbackupschedules"))
+                .ifPresent(schedules -> Scope.ifAllowed(() -> RecentBackups.read(nodes, schedules))
+                        .ifPresent(backups -> {
+                            schedules.forEach(index::addSchedule);
+                            backups.forEach(index::addBackup);
+                        }));
     }
 
     private List<Resource> podsOf(Resource set) {

@@ -2,6 +2,7 @@ package dev.rekindle.kubectl.operation.cli;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.rekindle.api.backup.ControlPlaneNodes;
 import dev.rekindle.api.schedule.BackupTemplate;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.common.text.ShellWord;
@@ -61,6 +62,12 @@ final class BackupOptions {
                 chosen,
                 copies,
                 requireNonNullElse(timeLimit, BackupRequest.DEFAULT_TIME_LIMIT));
+    }
+
+    /** Returns a request for the control plane. The arguments apply unless a flag changes them. */
+    BackupRequest ofNodes(ControlPlaneNodes nodes, List<String> oldCopies, String oldTimeLimit) {
+        return BackupRequest.ofNodes(
+                nodes, copies.isEmpty() ? oldCopies : copies, requireNonNullElse(timeLimit, oldTimeLimit));
     }
 
     /** Returns the settings of a schedule, changed by the flags. */

@@ -1,5 +1,6 @@
 package dev.rekindle.kubectl.operation.cli;
 
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.common.text.ShellWord;
 import dev.rekindle.kubectl.cluster.Cluster;
@@ -7,6 +8,7 @@ import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.NamespaceClient;
 import dev.rekindle.kubectl.terminal.Console;
 import dev.rekindle.kubectl.terminal.Invocation;
+import dev.rekindle.kubectl.view.ControlPlaneSetup;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,6 +26,47 @@ record CommandContext(Console console, NamespaceClient namespace, CommandSpec sp
         cluster.requireInstalled();
         return new CommandContext(
                 invocation.console(), new NamespaceClient(cluster.client(), cluster.namespace()), spec);
+    }
+
+    /** Connects for the cluster's own etcd, whatever the context's namespace is. */
+    static CommandContext openControlPlane(Invocation invocation, CommandSpec spec, boolean check) {
+        requireControlPlaneNamespace(invocation);
+        reject(
+                spec,
+                "does not apply to control-plane, which its nodes back up to their disks",
+                "--to",
+                "--survivor",
+                "--auth-secret",
+                "--tls-secret",
+                "--etcd-server-name",
+                "--container",
+                "--no-reuse");
+        Cluster cluster = invocation.cluster();
+        cluster.requireInstalled();
+        if (check) {
+            ControlPlaneSetup.requireAgents(cluster);
+        }
+        return new CommandContext(
+                invocation.console(), new NamespaceClient(cluster.client(), ControlPlaneNames.NAMESPACE), spec);
+    }
+
+    /** Fails for another {@code -n}, because the user may mean an etcd of the same name there. */
+    static void requireControlPlaneNamespace(Invocation invocation) {
+        String namespace = invocation.explicitNamespace().orElse(ControlPlaneNames.NAMESPACE);
+        if (!namespace.equals(ControlPlaneNames.NAMESPACE)) {
+            throw PluginException.usage(
+                    "control-plane is the cluster's own etcd, which is not in namespace " + namespace,
+                    "leave out -n, or name the kind, as in statefulset/control-plane");
+        }
+    }
+
+    /** Fails if the user gave one of these options. */
+    static void reject(CommandSpec spec, String why, String... options) {
+        for (String option : options) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw PluginException.usage(option + " " + why, spec.qualifiedName() + " --help");
+            }
+        }
     }
 
     /** Returns the user's command with some arguments added and some options removed. */

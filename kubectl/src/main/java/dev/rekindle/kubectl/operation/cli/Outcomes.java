@@ -16,6 +16,7 @@ import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.Rollback;
+import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.kubectl.operation.EtcdAccess;
 import dev.rekindle.kubectl.operation.OperationState;
 import dev.rekindle.kubectl.operation.ResourceRef;
@@ -39,6 +40,11 @@ final class Outcomes {
             throw Remedies.failure(context, backup, cause, ResourceRef.of(backup) + " failed: " + state.message());
         }
         context.console().line(ResourceRef.of(backup) + " completed: " + state.message());
+        Optional.ofNullable(backup.getStatus().node())
+                .ifPresent(node -> node.files()
+                        .forEach(file -> context.console()
+                                .line("  on node " + node.name() + ": " + file.path() + " (" + ByteSize.of(file.size())
+                                        + ")")));
         if (!backup.getSpec().copies().isEmpty()) {
             context.console()
                     .line("This command does not wait for the copies in "

@@ -1,6 +1,5 @@
 package dev.rekindle.kubectl.operation.cli;
 
-import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.operation.OperationState;
 import dev.rekindle.kubectl.operation.ResourceFollower;
 import dev.rekindle.kubectl.terminal.Text;
@@ -9,13 +8,15 @@ import java.util.function.Consumer;
 
 /** Prints a line for each change, so that the output suits terminals and logs alike. */
 final class ProgressPrinter implements ResourceFollower.Listener {
-    static final String CHECK_CONTROLLER = "kubectl get pods -n " + Cluster.SYSTEM_NAMESPACE;
+
     private static final Duration CONTROLLER_TIMEOUT = Duration.ofSeconds(10);
 
     private final Consumer<String> output;
+    private final Responder responder;
     private String last = "";
 
-    ProgressPrinter(Consumer<String> output) {
+    ProgressPrinter(Consumer<String> output, Responder responder) {
+        this.responder = responder;
         this.output = output;
     }
 
@@ -31,7 +32,8 @@ final class ProgressPrinter implements ResourceFollower.Listener {
         } else if (elapsed.compareTo(CONTROLLER_TIMEOUT) >= 0) {
             print(
                     elapsed,
-                    "No controller has reacted yet. Check its pod in namespace " + Cluster.SYSTEM_NAMESPACE + ".");
+                    "No " + responder.name() + " has reacted yet. Check its pod in namespace " + responder.namespace()
+                            + ".");
         }
     }
 

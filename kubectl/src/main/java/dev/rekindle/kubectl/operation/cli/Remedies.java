@@ -3,6 +3,7 @@ package dev.rekindle.kubectl.operation.cli;
 import dev.rekindle.api.Reason;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
+import dev.rekindle.kubectl.operation.ControlPlane;
 import dev.rekindle.kubectl.operation.NamespaceClient;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
@@ -13,6 +14,10 @@ final class Remedies {
 
     static PluginException failure(CommandContext context, HasMetadata resource, String code, String message) {
         Reason reason = Reason.of(code).orElse(Reason.INTERNAL);
+        if (ControlPlane.owns(resource)) {
+            return new PluginException(
+                    exitCode(reason), code, message, context.namespace().command("status"));
+        }
         boolean repeatable = context.spec().findOption("--auth-secret") != null;
         String next = (repeatable ? corrected(context, reason) : Optional.<String>empty())
                 .orElseGet(() -> inspection(context.namespace(), resource, reason));

@@ -8,6 +8,7 @@ import dev.rekindle.api.restore.ExistingData;
 import dev.rekindle.api.restore.ForeignCluster;
 import dev.rekindle.api.restore.RestoreSource;
 import dev.rekindle.api.restore.Rollback;
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.kubectl.cluster.EtcdRef;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.EtcdAccess;
@@ -51,7 +52,10 @@ public final class RestoreCommand implements Subcommand {
             names = "--into",
             required = true,
             paramLabel = "ETCD",
-            description = "statefulset/NAME, deployment/NAME, etcdcluster/NAME or cozystack/NAME.")
+            description =
+                    "statefulset/NAME, deployment/NAME, etcdcluster/NAME or cozystack/NAME. For control-plane, it prints the commands to run on the nodes, and fails.")
+    private String into;
+
     private EtcdRef etcd;
 
     @Mixin
@@ -124,7 +128,21 @@ public final class RestoreCommand implements Subcommand {
 
     @Override
     public void run(Invocation invocation) throws IOException, InterruptedException {
+        if (into.equals(ControlPlaneNames.ETCD)) {
+            CommandContext.requireControlPlaneNamespace(invocation);
+            throw NodeRestoreRefusal.of(
+                    invocation,
+                    sources,
+                    "the control plane is restored on its nodes, because its API server stops meanwhile");
+        }
+        etcd = EtcdRef.parse(into);
         CommandContext context = CommandContext.open(invocation, spec);
+        if (sources.isOfControlPlane(context.namespace())) {
+            throw NodeRestoreRefusal.of(
+                    invocation,
+                    sources,
+                    "a backup of the control plane cannot be restored into " + etcd + ", only into the control plane");
+        }
         RestoreRequest request = request(context);
         if (dryRun.isClient()) {
             context.preview(resource(context, request));

@@ -6,12 +6,16 @@ import static java.util.Objects.requireNonNullElse;
 import dev.rekindle.api.DestinationReference;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.restore.RestoreSource;
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.kubectl.cluster.EtcdRef;
 import dev.rekindle.kubectl.failure.PluginException;
+import dev.rekindle.kubectl.operation.ControlPlane;
+import dev.rekindle.kubectl.operation.NamespaceClient;
 import dev.rekindle.kubectl.operation.ResourceRef;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -45,6 +49,22 @@ final class RestoreSourceOptions {
             description =
                     "Read the backup's copy there. With --latest: search that store, which works after the cluster was lost.")
     private @Nullable String from;
+
+    Optional<String> backupName() {
+        return Optional.ofNullable(backup).map(text -> ResourceRef.nameOf(text, EtcdBackup.class));
+    }
+
+    Optional<Instant> before() {
+        return Optional.ofNullable(before).map(RestoreSourceOptions::parseTime);
+    }
+
+    boolean isOfControlPlane(NamespaceClient namespace) {
+        String etcd = origin == null || origin.contains("/") ? origin : namespace.name() + "/" + origin;
+        return (ControlPlaneNames.NAMESPACE + "/" + ControlPlaneNames.ETCD).equals(etcd)
+                || backupName()
+                        .filter(name -> ControlPlane.hasBackup(namespace, name))
+                        .isPresent();
+    }
 
     RestoreSource source(CommandContext context, EtcdRef target) {
         if (latest == (backup != null)) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.rekindle.api.schedule.Retention;
 import dev.rekindle.kubectl.failure.PluginException;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,25 @@ final class RetentionOptions {
 
     @Option(names = "--keep-all", description = "Never delete a backup.")
     private boolean all;
+
+    /** A rule, as its flag names it. */
+    enum Rule {
+        LAST,
+        HOURLY,
+        DAILY,
+        WEEKLY,
+        MONTHLY
+    }
+
+    static RetentionOptions of(Map<Rule, Integer> rules) {
+        var options = new RetentionOptions();
+        options.last = rules.get(Rule.LAST);
+        options.hourly = rules.get(Rule.HOURLY);
+        options.daily = rules.get(Rule.DAILY);
+        options.weekly = rules.get(Rule.WEEKLY);
+        options.monthly = rules.get(Rule.MONTHLY);
+        return options;
+    }
 
     /** Returns the changed retention. In a new schedule, the user's rules replace the default ones. */
     @Nullable Retention applyTo(@Nullable Retention current, boolean isNew) {

@@ -1,12 +1,16 @@
 package dev.rekindle.kubectl.operation.cli;
 
 import dev.rekindle.api.Reason;
+import dev.rekindle.api.schedule.BackupTemplate;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.cluster.EtcdRef;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.BackupRequest;
+import dev.rekindle.kubectl.operation.ControlPlane;
+import dev.rekindle.kubectl.operation.CopyKeys;
 import dev.rekindle.kubectl.operation.NamespaceClient;
 import dev.rekindle.kubectl.operation.OperationState;
 import dev.rekindle.kubectl.operation.ResourceRef;
@@ -15,6 +19,7 @@ import dev.rekindle.kubectl.terminal.Console;
 import dev.rekindle.kubectl.terminal.Invocation;
 import dev.rekindle.kubectl.terminal.Subcommand;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,14 +41,16 @@ import picocli.CommandLine.Spec;
         footer = {
             "%nExamples:",
             "  kubectl rekindle schedule statefulset/etcd -n team-a",
-            "  kubectl rekindle schedule etcdcluster/prod --cron '0 3 * * *' --keep-daily 14"
+            "  kubectl rekindle schedule etcdcluster/prod --cron '0 3 * * *' --keep-daily 14",
+            "  kubectl rekindle schedule control-plane --cron '0 */2 * * *' --keep-last 12",
+            "  kubectl rekindle schedule control-plane --copy-to s3 --recovery-file prod.rec"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields.
 public final class ScheduleCommand implements Subcommand {
     @Parameters(
             paramLabel = "ETCD",
-            description = "statefulset/NAME, deployment/NAME, etcdcluster/NAME or cozystack/NAME.")
-    private EtcdRef etcd;
+            description = "statefulset/NAME, deployment/NAME, etcdcluster/NAME, cozystack/NAME or control-plane.")
+    private String target;
 
     @Option(
             names = {"--cron", "--schedule"},
@@ -70,6 +77,9 @@ public final class ScheduleCommand implements Subcommand {
     private BackupOptions options;
 
     @Mixin
+    private NodeScheduleOptions nodes;
+
+    @Mixin
     private DryRunOption dryRun;
 
     @Option(
@@ -83,6 +93,12 @@ public final class ScheduleCommand implements Subcommand {
 
     @Override
     public void run(Invocation invocation) throws InterruptedException {
+        if (target.equals(ControlPlaneNames.ETCD)) {
+            scheduleNodes(invocation);
+            return;
+        }
+        EtcdRef etcd = EtcdRef.parse(target);
+        NodeScheduleOptions.reject(spec);
         CommandContext context = CommandContext.open(invocation, spec);
         NamespaceClient namespace = context.namespace();
         Optional<EtcdBackupSchedule> existing = Schedules.find(namespace, etcd, name);
@@ -90,26 +106,68 @@ public final class ScheduleCommand implements Subcommand {
                 ? options.change(context, etcd, existing.get())
                 : options.request(context, etcd, !dryRun.isClient());
         EtcdBackupSchedule base = existing.orElseGet(() -> Schedules.hourly(namespace.name(), name, etcd, backups));
-        EtcdBackupSchedule wanted = new Schedules.Change(
-                        cron,
-                        timeZone,
-                        suspend,
-                        backups,
-                        retention.applyTo(base.getSpec().retention(), existing.isEmpty()))
-                .applyTo(base);
-        if (dryRun.isClient()) {
-            context.preview(wanted);
-            return;
+        finish(
+                context,
+                etcd.toString(),
+                existing,
+                change(backups, base, existing.isEmpty()).applyTo(base));
+    }
+
+    private void scheduleNodes(Invocation invocation) throws InterruptedException {
+        if (!target.equals(name)) {
+            CommandContext.reject(spec, "does not apply to control-plane, which has one schedule", "--name");
         }
-        EtcdBackupSchedule saved = existing.isPresent()
-                ? Schedules.update(namespace, base, wanted.getSpec(), dryRun.isSet())
-                : namespace.create(wanted, dryRun.isSet());
+        CommandContext context = CommandContext.openControlPlane(invocation, spec, !dryRun.isClient());
+        Optional<EtcdBackupSchedule> existing =
+                context.namespace().find(EtcdBackupSchedule.class, target).filter(ControlPlane::owns);
+        EtcdBackupSchedule base = existing.orElseGet(Schedules::ofNodes);
+        BackupTemplate old = base.getSpec().template();
+        BackupRequest backups = options.ofNodes(
+                nodes.select(Objects.requireNonNull(old.source().controlPlane())), old.copies(), old.timeout());
+        // The nodes follow the default rules even without a schedule, so those that are not named stay.
+        EtcdBackupSchedule wanted = change(backups, base, false).applyTo(base, nodes.copyRetention(base.getSpec()));
+        Optional<CopyKeys> keys =
+                dryRun.isClient() ? Optional.empty() : nodes.planKeys(invocation.cluster(), spec, backups.copies());
+        if (keys.isPresent() && !dryRun.isSet()) {
+            // A missing right or an invalid value shows before there are keys.
+            var _ = save(context, existing, wanted, true);
+            NodeScheduleOptions.applyKeys(context, keys.get());
+        } else if (keys.filter(CopyKeys::isNew).isPresent()) {
+            context.console()
+                    .progress("This would also give destination "
+                            + keys.get().destination().name() + " its keys, with the private ones in "
+                            + keys.get().file() + " and " + keys.get().secondFile() + ".");
+        }
+        finish(context, target, existing, wanted);
+    }
+
+    private Schedules.Change change(BackupRequest backups, EtcdBackupSchedule base, boolean isNew) {
+        return new Schedules.Change(
+                cron,
+                timeZone,
+                suspend,
+                backups,
+                retention.applyTo(base.getSpec().retention(), isNew));
+    }
+
+    private static EtcdBackupSchedule save(
+            CommandContext context, Optional<EtcdBackupSchedule> existing, EtcdBackupSchedule wanted, boolean dryRun) {
+        return existing.isPresent()
+                ? Schedules.update(context.namespace(), existing.get(), wanted.getSpec(), dryRun)
+                : context.namespace().create(wanted, dryRun);
+    }
+
+    private void finish(
+            CommandContext context, String etcd, Optional<EtcdBackupSchedule> existing, EtcdBackupSchedule wanted)
+            throws InterruptedException {
+        EtcdBackupSchedule saved = dryRun.isClient() ? wanted : save(context, existing, wanted, dryRun.isSet());
         if (dryRun.isSet()) {
             context.preview(wanted);
             return;
         }
         report(
                 context,
+                etcd,
                 awaitAcceptance(context, saved, existing),
                 existing.map(old -> old.getSpec().equals(wanted.getSpec()) ? "unchanged" : "changed")
                         .orElse("created"));
@@ -119,7 +177,7 @@ public final class ScheduleCommand implements Subcommand {
     private EtcdBackupSchedule awaitAcceptance(
             CommandContext context, EtcdBackupSchedule saved, Optional<EtcdBackupSchedule> previous)
             throws InterruptedException {
-        EtcdBackupSchedule checked = WaitOptions.follower(context)
+        EtcdBackupSchedule checked = WaitOptions.follower(context, saved)
                 .await(saved, OperationState::finished, timeout)
                 .orElseThrow(() -> PluginException.notFound(
                         ResourceRef.of(saved) + " was deleted in the meantime", context.repeat("")));
@@ -139,21 +197,32 @@ public final class ScheduleCommand implements Subcommand {
                 "kubectl rekindle schedule --help");
     }
 
-    private void report(CommandContext context, EtcdBackupSchedule schedule, String outcome) {
+    private void report(CommandContext context, String etcd, EtcdBackupSchedule schedule, String outcome) {
         EtcdBackupScheduleSpec saved = schedule.getSpec();
         OperationState state = OperationState.of(schedule);
         Console console = context.console();
         context.result(schedule);
-        console.line(ResourceRef.of(schedule) + " " + outcome + ": " + etcd + " to destination "
-                + saved.template().destination().name());
+        console.line(ResourceRef.of(schedule) + " " + outcome + ": " + etcd
+                + (ControlPlane.owns(schedule)
+                        ? " on its nodes"
+                        : " to destination " + saved.template().destination().name()));
         console.line("  Runs:   " + saved.schedule() + " (" + saved.timeZone() + ")");
         console.line("  Keeps:  " + Schedules.describe(saved.retention()));
+        if (ControlPlane.owns(schedule)) {
+            console.line("  Copies: "
+                    + (saved.template().copies().isEmpty()
+                            ? "none, so losing the disks loses the cluster"
+                            : "in " + String.join(", ", saved.template().copies()) + ", which keeps "
+                                    + (saved.copyRetention() == null
+                                            ? "the same"
+                                            : Schedules.describe(saved.copyRetention()))));
+        }
         if (!state.observed()) {
             throw new PluginException(
                     ExitCode.ENVIRONMENT,
                     "Timeout",
-                    "the schedule is saved, but no controller has reacted",
-                    ProgressPrinter.CHECK_CONTROLLER);
+                    "the schedule is saved, but " + Responder.of(schedule).silence(),
+                    Responder.of(schedule).checkCommand());
         }
         console.line("  State:  " + state.message());
         context.next(

@@ -24,7 +24,7 @@ final class WaitOptions {
     /** Waits until a backup or restore has finished, successfully or not. */
     <T extends HasMetadata> T awaitEnd(CommandContext context, T resource) throws InterruptedException {
         ResourceRef reference = ResourceRef.of(resource);
-        T last = follower(context)
+        T last = follower(context, resource)
                 .await(resource, OperationState::finished, timeout)
                 .orElseThrow(() -> new PluginException(
                         ExitCode.TARGET,
@@ -53,15 +53,16 @@ final class WaitOptions {
     }
 
     void awaitDeletion(CommandContext context, HasMetadata resource) throws InterruptedException {
-        Optional<HasMetadata> left = follower(context).await(resource, _ -> false, timeout);
+        Optional<HasMetadata> left = follower(context, resource).await(resource, _ -> false, timeout);
         if (left.isPresent()) {
             throw timedOut(
                     left.get(), " is still being deleted", context.namespace().command("list"));
         }
     }
 
-    static ResourceFollower follower(CommandContext context) {
-        return new ResourceFollower(context.namespace().client(), new ProgressPrinter(context.console()::progress));
+    static ResourceFollower follower(CommandContext context, HasMetadata resource) {
+        return new ResourceFollower(
+                context.namespace().client(), new ProgressPrinter(context.console()::progress, Responder.of(resource)));
     }
 
     private PluginException timedOut(HasMetadata resource, String problem, String next) {
@@ -70,7 +71,9 @@ final class WaitOptions {
                 ExitCode.ENVIRONMENT,
                 "Timeout",
                 ResourceRef.of(resource) + problem + " after " + Text.age(timeout) + ", and stays in the cluster: "
-                        + (state.observed() ? state.message() : "no controller has reacted"),
-                state.observed() ? next : ProgressPrinter.CHECK_CONTROLLER);
+                        + (state.observed()
+                                ? state.message()
+                                : Responder.of(resource).silence()),
+                state.observed() ? next : Responder.of(resource).checkCommand());
     }
 }

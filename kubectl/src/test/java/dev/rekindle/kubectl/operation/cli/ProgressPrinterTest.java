@@ -12,7 +12,7 @@ class ProgressPrinterTest {
     @Test
     void notesOnceThatNoControllerReacts() {
         var lines = new ArrayList<String>();
-        var printer = new ProgressPrinter(lines::add);
+        var printer = new ProgressPrinter(lines::add, Responder.CONTROLLER);
         for (int second = 0; second < 30; second++) {
             printer.onState(OperationState.of(new EtcdBackup()), Duration.ofSeconds(second));
         }

@@ -1,0 +1,42 @@
+package dev.rekindle.kubectl.view;
+
+import dev.rekindle.common.keys.RecoveryFile;
+import dev.rekindle.common.names.ControlPlaneNames;
+import dev.rekindle.common.text.ShellWord;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The commands that restore the control plane. They run on its nodes, because the API server stops meanwhile.
+ *
+ * @param choices the user runs one of them
+ * @param onEmptyMachine the command if the disks are lost
+ */
+public record NodeRestoreCommands(List<Choice> choices, String onEmptyMachine) {
+    private static final String RESTORE = ControlPlaneNames.DIRECTORY + "/.rekindle-bin/rekindle node restore";
+
+    /** The command for a node whose backups are not known. */
+    public static final String LATEST = RESTORE + " --latest";
+
+    /** The command that restores a backup on the node that has it. */
+    public record Choice(String node, BackupSummary backup, String command) {}
+
+    /** Returns the command for the named backup, or else for the newest verified one of each node, newest first. */
+    public static NodeRestoreCommands of(List<BackupSummary> backups, Optional<String> name) {
+        List<Choice> choices = BackupSummary.newestByNode(backups.stream()
+                        .filter(backup -> name.map(backup.name()::equals).orElse(true))
+                        .toList())
+                .values()
+                .stream()
+                .sorted(BackupSummary.OLDEST_FIRST.reversed())
+                .map(NodeRestoreCommands::choice)
+                .toList();
+        return new NodeRestoreCommands(choices, RecoveryFile.command("FILE"));
+    }
+
+    private static Choice choice(BackupSummary backup) {
+        BackupSummary.OnNode node = Objects.requireNonNull(backup.node());
+        return new Choice(node.name(), backup, RESTORE + " --from " + ShellWord.quote(node.path()));
+    }
+}
