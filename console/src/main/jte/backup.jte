@@ -8,7 +8,7 @@
   <h1>Backup ${backup.name()}</h1>
   <p>Of @template.part.etcdLink(page.etcd())</p>
   <div id="state" role="status">
-    <p>@template.part.badge(BackupPage.state(page.summary())) ${backup.message().isEmpty() ? "Waiting for the controller." : Display.sentence(backup.message())}</p>
+    <p>@template.part.badge(BackupPage.state(page.summary())) ${backup.message().isEmpty() ? (page.etcd().isControlPlane() ? "Waiting for a node." : "Waiting for the controller.") : Display.sentence(backup.message())}</p>
     @if(Display.remedy(backup).isPresent())<p>Next: ${Display.remedy(backup).get()}</p>@endif
   </div>
   <div id="progress">
@@ -26,6 +26,14 @@
       <dt>${backup.has("/status/completionTime") ? "Finished" : "Created"}</dt>
       <dd>@template.part.time(page.summary().time())</dd>
       @template.part.snapshot(backup)
+      @for(var file : backup.each("/status/node/files").toList())
+        <dt>File</dt>
+        <dd><bdi>${file.text("/path")}</bdi> on <bdi>${backup.text("/status/node/name")}</bdi>, ${Display.size(file.number("/size"))}</dd>
+      @endfor
+      @if(backup.has("/status/node/certificatesExpire"))
+        <dt>Certificates expire</dt>
+        <dd>@template.part.time(backup.time("/status/node/certificatesExpire").get())</dd>
+      @endif
       @for(var copy : backup.each("/status/copies").toList())
         <dt>Copy</dt>
         <dd>In ${copy.text("/destination")}: @template.part.badge(copy.text("/phase")) <bdi>${copy.text("/message")}</bdi></dd>

@@ -8,9 +8,13 @@
   @if(page.allowed())
     <form id="backup" class="card narrow" method="post" action="${etcd.path()}/backup">
       @template.part.token(frame)
-      @template.part.destinationFields(page.defaults(), form)
+      @if(etcd.isControlPlane())
+        @template.part.field(form = form, name = "node", label = "Node", hint = "Default: any control-plane node.")
+      @else
+        @template.part.destinationFields(page.defaults(), form)
+      @endif
       @template.part.field(form = form, name = "name", label = "Name", hint = "Such as before-upgrade. Default: the etcd's name and the time.")
-      <details><summary>Login and TLS</summary>@template.part.secretFields(form)</details>
+      @if(!etcd.isControlPlane())<details><summary>Login and TLS</summary>@template.part.secretFields(form)</details>@endif
       <button class="primary">Back up now</button>
     </form>
   @else

@@ -6,7 +6,7 @@
 @param EtcdPage page
 !{var etcd = page.etcd(); var buttons = page.buttons(); var timeline = page.timeline(); var drops = page.dropsByBackup();}
 @template.part.layout(frame = frame, title = etcd.toString(), body = @`
-  <h1>${etcd.toString()} <small>in namespace ${etcd.namespace()}</small></h1>
+  <h1>${etcd.toString()} <small>${etcd.isControlPlane() ? "the cluster's own etcd" : "in namespace " + etcd.namespace()}</small></h1>
   <div id="state">
     @if(page.status().isPresent())
       <p>@template.part.badge(page.status().get().state().toString()) ${page.status().get().state().meaning()}</p>
@@ -18,6 +18,7 @@
       !{var drop = timeline.openDrop().get();}
       <div id="drop" class="notice warn">
         <p>The keys dropped from ${Display.number(drop.before().keys())} to ${Display.number(drop.after().keys())} between ${Display.time(drop.before().time())} and ${Display.time(drop.after().time())}.
+          @if(etcd.isControlPlane())Events that expire can cause this too.@endif
           @if(buttons.restore())<a href="${BackupPage.restoreLink(etcd, drop.before())}">Restore the backup before the drop</a>@endif</p>
       </div>
     @endif
@@ -30,6 +31,9 @@
     @if(buttons.addSchedule())<a id="add-schedule" class="button" href="${etcd.path()}/schedule">Add a schedule</a>@endif
     @if(buttons.backUp())<a id="back-up-options" href="${etcd.path()}/backup">Back up with options</a>@endif
   </div>
+  @if(page.status().isPresent() && page.status().get().controlPlane() != null)
+    @template.part.nodes(page.status().get().controlPlane())
+  @endif
   @if(timeline.backups().size() > 1)
     <section id="timeline">
       <h2>Time line</h2>
@@ -66,6 +70,9 @@
           @endfor
           </tbody>
         </table>
+      @endif
+      @if(etcd.isControlPlane() && buttons.suspendSchedule())
+        <p class="muted">To change times, nodes, retention or copies: <code>${frame.site().command("kubectl rekindle schedule control-plane --help")}</code></p>
       @endif
     </section>
   @endif

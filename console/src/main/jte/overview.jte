@@ -35,6 +35,7 @@
                   <time datetime="${last.time().toString()}">${Display.relative(last.time())}</time>@if(backlog.isPresent()), <span class="toned bad">${backlog.get()}</span>@elseif(!etcd.schedules().isEmpty()), on schedule@endif
                   <small>${Display.count(last.keys(), "key")}, ${Display.size(last.size())}</small>
                 @endif
+                @if(etcd.controlPlane() != null)<small>${etcd.controlPlane().describe(Display::relative)}</small>@endif
               </td>
               <td data-label="Next run">
                 @if(etcd.nextRun() == null)–@else<time datetime="${etcd.nextRun().toString()}">${Display.relative(etcd.nextRun())}</time>@endif
@@ -58,6 +59,10 @@
         @template.part.pager(page.etcds())
       @endif
     </div>
+    !{var note = page.status().get().controlPlaneNote();}
+    @if(note != null)
+      <p id="control-plane" class="${note.next().isEmpty() ? "muted" : "notice warn"}">control-plane: ${note.message()}.@if(!note.next().isEmpty()) Next: <code>${frame.site().command(note.next())}</code>@endif</p>
+    @endif
     @if(!page.status().get().unreadable().isEmpty())
       <p id="unreadable" class="muted">Not checked, because you may not read them: ${String.join(", ", page.status().get().unreadable())}.</p>
     @endif

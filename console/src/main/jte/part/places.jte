@@ -1,5 +1,5 @@
 @param dev.rekindle.kubectl.view.BackupSummary backup
-${backup.destination()}
+${backup.place()}
 @for(var copy : backup.copies())
   @if(copy.phase().equals("Completed"))
     <small>copy in ${copy.destination()}</small>

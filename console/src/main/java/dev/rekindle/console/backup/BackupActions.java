@@ -11,11 +11,13 @@ import dev.rekindle.console.page.Links;
 import dev.rekindle.console.page.Problem;
 import dev.rekindle.console.page.Visit;
 import dev.rekindle.console.session.Permission;
+import dev.rekindle.kubectl.operation.ControlPlane;
 import dev.rekindle.kubectl.operation.Deletion;
 import dev.rekindle.kubectl.operation.NamespaceEnabling;
 import dev.rekindle.kubectl.operation.ResourceNames;
 import dev.rekindle.kubectl.operation.ResourceRef;
 import dev.rekindle.kubectl.view.BackupSummary;
+import dev.rekindle.kubectl.view.ControlPlaneSetup;
 import dev.rekindle.kubectl.view.Resource;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +31,14 @@ public record BackupActions(Journal journal) {
                 visit,
                 () -> {
                     EtcdId etcd = EtcdId.inPath(visit);
-                    NamespaceEnabling.checkEnabled(visit.namespace());
+                    if (etcd.isControlPlane()) {
+                        ControlPlaneSetup.requireAgents(visit.cluster());
+                        visit.request()
+                                .optionalField("node")
+                                .ifPresent(node -> ControlPlane.checkNode(visit.namespace(), node));
+                    } else {
+                        NamespaceEnabling.checkEnabled(visit.namespace());
+                    }
                     String name = visit.request()
                             .optionalField("name")
                             .orElseGet(() -> ResourceNames.generate(etcd.name(), Instant.now()));

@@ -4,6 +4,7 @@ import dev.rekindle.api.EtcdAuth;
 import dev.rekindle.api.EtcdTls;
 import dev.rekindle.api.SecretReference;
 import dev.rekindle.api.backup.BackupSource;
+import dev.rekindle.api.backup.ControlPlaneNodes;
 import dev.rekindle.console.http.Request;
 import dev.rekindle.console.page.EtcdId;
 import dev.rekindle.console.page.Visit;
@@ -31,6 +32,9 @@ public record BackupDefaults(EtcdId etcd, Optional<PreviousSettings> previous, L
 
     /** Reads without the cache, for an action. */
     public static BackupDefaults readNow(Visit visit, EtcdId etcd) {
+        if (etcd.isControlPlane()) {
+            return new BackupDefaults(etcd, Optional.empty(), List.of());
+        }
         NamespaceClient namespace = visit.namespace();
         List<String> usable = DestinationChoice.read(namespace).usable();
         return new BackupDefaults(
@@ -75,6 +79,12 @@ public record BackupDefaults(EtcdId etcd, Optional<PreviousSettings> previous, L
 
     /** Builds the request for a backup or a schedule from a form. */
     public BackupRequest request(Request form) {
+        if (etcd.isControlPlane()) {
+            return BackupRequest.ofNodes(
+                    new ControlPlaneNodes(form.optionalField("node").orElse(null), null, null),
+                    List.of(),
+                    BackupRequest.DEFAULT_TIME_LIMIT);
+        }
         String destination = form.optionalField("destination")
                 .or(this::destination)
                 .orElseThrow(() -> destinations.isEmpty()

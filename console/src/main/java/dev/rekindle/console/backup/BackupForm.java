@@ -26,6 +26,6 @@ public record BackupForm(BackupDefaults defaults, Request form, boolean allowed,
 
     public static boolean isAllowed(Visit visit, EtcdId etcd) {
         return visit.may(Permission.of("create", "etcdbackups", etcd.namespace(), ""))
-                && visit.may(etcd.permission("backup"));
+                && (etcd.isControlPlane() || visit.may(etcd.permission("backup")));
     }
 }

@@ -33,7 +33,7 @@ public final class BackupHistory {
 
     private static List<BackupSummary> select(List<BackupSummary> oldestFirst, EtcdId etcd) {
         return oldestFirst.reversed().stream()
-                .filter(backup -> backup.belongsTo(etcd.name()))
+                .filter(backup -> etcd.isSameAs(backup.etcd()))
                 .toList();
     }
 }

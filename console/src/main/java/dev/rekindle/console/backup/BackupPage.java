@@ -21,8 +21,10 @@ public record BackupPage(Resource backup, BackupSummary summary, EtcdId etcd, bo
                 backup,
                 summary,
                 backup.has("/status/discovered") ? etcd.withKindOf(etcd.readStatus(visit)) : etcd,
-                visit.may(Permission.of("create", "etcdrestores", backup.namespace(), ""))
-                        && visit.may(Permission.of("restore", "etcdbackups", backup.namespace(), backup.name())),
+                etcd.isControlPlane()
+                        || (visit.may(Permission.of("create", "etcdrestores", backup.namespace(), ""))
+                                && visit.may(
+                                        Permission.of("restore", "etcdbackups", backup.namespace(), backup.name()))),
                 visit.may(Permission.of("delete", "etcdbackups", backup.namespace(), backup.name())));
         return visit.render("backup", page, Duration.ofSeconds(backup.is("/status/terminal") ? 15 : 1));
     }

@@ -1,5 +1,6 @@
 package dev.rekindle.console.page;
 
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.console.session.Permission;
 import dev.rekindle.kubectl.cluster.EtcdRef;
 import dev.rekindle.kubectl.view.ClusterStatus;
@@ -12,8 +13,14 @@ import java.util.Optional;
  */
 public record EtcdId(String namespace, String kind, String name) {
 
-    /** Parses {@code KIND/NAME}. */
+    /** The cluster's own etcd. */
+    public static final EtcdId CONTROL_PLANE = new EtcdId(ControlPlaneNames.NAMESPACE, "nodes", ControlPlaneNames.ETCD);
+
+    /** Parses {@code KIND/NAME} or {@code control-plane}. */
     public static EtcdId of(String namespace, String etcd) {
+        if (etcd.equals(ControlPlaneNames.ETCD)) {
+            return CONTROL_PLANE;
+        }
         int slash = etcd.indexOf('/');
         return new EtcdId(namespace, etcd.substring(0, Math.max(0, slash)), etcd.substring(slash + 1));
     }
@@ -25,6 +32,10 @@ public record EtcdId(String namespace, String kind, String name) {
     /** Returns the object that runs the etcd; empty for URLs and unknown owners. */
     public Optional<EtcdRef> workload() {
         return EtcdRef.Kind.of(kind).map(known -> new EtcdRef(known, name));
+    }
+
+    public boolean isControlPlane() {
+        return equals(CONTROL_PLANE);
     }
 
     public boolean isSameAs(String etcd) {
@@ -57,6 +68,6 @@ public record EtcdId(String namespace, String kind, String name) {
 
     @Override
     public String toString() {
-        return kind + "/" + name;
+        return isControlPlane() ? name : kind + "/" + name;
     }
 }

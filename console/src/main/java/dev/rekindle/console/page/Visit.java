@@ -160,6 +160,10 @@ public final class Visit {
 
     /** Returns whether the user has a permission. If the API server does not say, the user has none. */
     public boolean may(Permission permission) {
+        return isGranted(permission) && (!permission.changesControlPlane() || isGranted(Permission.CONTROL_PLANE));
+    }
+
+    private boolean isGranted(Permission permission) {
         return readOptional("your permissions", permission.toString(), () -> permission.isGranted(cluster()))
                 .orElse(false);
     }

@@ -9,6 +9,7 @@ import dev.rekindle.console.page.Problem;
 import dev.rekindle.console.page.Visit;
 import dev.rekindle.console.session.Permission;
 import dev.rekindle.kubectl.view.BackupSummary;
+import dev.rekindle.kubectl.view.NodeRestoreCommands;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,14 @@ public record RestoreForm(
 
     static Response show(Visit visit, Optional<Problem> problem) {
         EtcdId etcd = EtcdId.inPath(visit);
+        if (etcd.isControlPlane()) {
+            return visit.render(
+                    "nodeRestore",
+                    NodeRestoreCommands.of(
+                            BackupHistory.readOptional(visit, etcd),
+                            visit.request().optionalField("backup")),
+                    Duration.ZERO);
+        }
         String chosen = visit.request().field("backup");
         List<BackupSummary> completed = BackupHistory.read(visit, etcd).stream()
                 .filter(backup -> backup.phase().equals("Completed"))
@@ -59,7 +68,8 @@ public record RestoreForm(
 
     /** Returns whether the user may restore the etcd's backups into some etcd. */
     public static boolean isAllowed(Visit visit, EtcdId etcd) {
-        return mayRead(visit, etcd, "");
+        // For the control plane, the page only shows commands.
+        return etcd.isControlPlane() || mayRead(visit, etcd, "");
     }
 
     private static boolean mayRead(Visit visit, EtcdId etcd, String backup) {

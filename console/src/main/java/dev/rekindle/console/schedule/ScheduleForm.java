@@ -36,6 +36,11 @@ public record ScheduleForm(
 
     static Response show(Visit visit, Optional<Problem> problem) {
         EtcdId etcd = EtcdId.inPath(visit);
+        if (etcd.isControlPlane()) {
+            throw PluginException.usage(
+                    "the control plane has one schedule, which the plugin edits",
+                    "kubectl rekindle schedule control-plane --help");
+        }
         BackupDefaults defaults = BackupDefaults.read(visit, etcd);
         long size = BackupHistory.readOptional(visit, etcd).stream()
                 .filter(BackupSummary::verified)

@@ -46,14 +46,21 @@ public record ScheduleRow(
                 schedule.message(),
                 CronText.describe(schedule.text("/spec/schedule"), schedule.text("/spec/timeZone")),
                 schedule.time("/status/nextScheduleTime").filter(_ -> !schedule.is("/spec/suspend")),
-                schedule.text("/spec/template/destination/name")
+                (schedule.has("/spec/template/source/controlPlane")
+                                ? "each node"
+                                : schedule.text("/spec/template/destination/name"))
                         + schedule.each("/spec/template/copies")
                                 .map(copy -> ", copy in " + copy.text(""))
                                 .collect(Collectors.joining()),
                 Schedules.describe(
-                        schedule.has("/spec/retention")
-                                ? cluster.convert(schedule.json().at("/spec/retention"), Retention.class)
-                                : null));
+                                schedule.has("/spec/retention")
+                                        ? cluster.convert(schedule.json().at("/spec/retention"), Retention.class)
+                                        : null)
+                        + (schedule.has("/spec/copyRetention")
+                                ? ". Of the copies: "
+                                        + Schedules.describe(cluster.convert(
+                                                schedule.json().at("/spec/copyRetention"), Retention.class))
+                                : ""));
     }
 
     private static String stateOf(Resource schedule) {
