@@ -43,12 +43,12 @@ final class ControlPlaneFacts {
     }
 
     private static Node node(Resource schedule, Resource report, @Nullable BackupSummary newest, Instant now) {
-        Optional<Instant> reported = report.time("/reportTime");
-        boolean silent = reported.orElseGet(schedule::created).isBefore(now.minus(MAX_SILENCE));
         boolean suspended = schedule.is("/spec/suspend");
-        String problem = silent
-                ? reported.map(time -> "it has not reported since " + time).orElse("it has never reported")
-                : report.text("/problem");
+        // The other nodes judge one that has never reported, because they know when it joined.
+        String problem = report.time("/reportTime")
+                .filter(now.minus(MAX_SILENCE)::isAfter)
+                .map(time -> "it has not reported since " + time)
+                .orElse(report.text("/problem"));
         EtcdState working = newest == null ? EtcdState.PENDING : EtcdState.PROTECTED;
         return new Node(
                 report.text("/name"),

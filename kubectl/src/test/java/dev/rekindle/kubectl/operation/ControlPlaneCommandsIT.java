@@ -49,7 +49,7 @@ class ControlPlaneCommandsIT {
     void showsEachNodeAndWhatWouldHinderARestore() {
         assertThat(status()).containsPattern("control-plane +Pending");
         backUp("m1", "m2", "m3");
-        nodes.report("FirstBackupsUnderWay", nodes.standing("m1", 1, 0, ""), nodes.standing("new", 1, 0, ""));
+        nodes.report("FirstBackupsUnderWay", nodes.standing("m1", 1, 0, ""), "{name: new}");
         assertThat(status())
                 .containsPattern("control-plane +Pending +1 of 2 nodes")
                 .contains("losing the disks loses the cluster");
