@@ -72,6 +72,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -88,6 +89,7 @@ class NodeAgentIT {
     private static final String LABEL = "test.rekindle.dev/agent";
     private static final byte[] FILES = "the key of the CA".getBytes(StandardCharsets.UTF_8);
 
+    private final AtomicInteger hoursAhead = new AtomicInteger();
     private Installation site;
     private EtcdProcess etcd;
     private KubernetesClient client;
@@ -123,7 +125,8 @@ class NodeAgentIT {
                         Install.Pods.ofCluster(Optional.empty(), Map.of()),
                         AddressPolicy.Loopback.ALLOWED,
                         List.of()),
-                new AgentSettings("m1", LABEL, directory));
+                new AgentSettings(
+                        "m1", LABEL, directory, () -> Instant.now().plus(Duration.ofHours(hoursAhead.get()))));
     }
 
     @AfterEach
@@ -283,6 +286,21 @@ class NodeAgentIT {
                 .filteredOn(name -> name.contains("/backup-"))
                 .hasSize(8)
                 .contains(copy + ".db.enc");
+
+        // Retention needs two passes with time between them. Each follows a copy.
+        for (int hour = 4; hour <= 7; hour++) {
+            hoursAhead.incrementAndGet();
+            backUp("backup", "2026-01-01T0" + hour + ":00:00Z", Optional.empty());
+            awaitCopy("m1-backup-20260101t0" + hour + "0000z", BackupPhase.COMPLETED);
+        }
+        Await.pollSlowly(
+                "the bucket's retention",
+                SOON,
+                () -> s3.keys(bucket.name()).stream().noneMatch(name -> name.contains("T020000Z")));
+        assertThat(s3.keys(bucket.name()))
+                .filteredOn(name -> name.matches(".*T0[67]0000Z.*"))
+                .hasSize(8);
+        assertThat(file("backup-20260101T020000Z.db")).exists();
     }
 
     private static byte[] decrypt(byte[] stored, Manifest manifest, PrivateKeys key) throws IOException {

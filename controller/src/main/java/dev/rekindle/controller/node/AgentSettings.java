@@ -2,6 +2,7 @@ package dev.rekindle.controller.node;
 
 import dev.rekindle.common.names.ControlPlaneNames;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Map;
 
 /**
@@ -10,7 +11,7 @@ import java.util.Map;
  * @param nodeLabel the label of the nodes that have an agent
  * @param directory of the node's backups
  */
-public record AgentSettings(String node, String nodeLabel, Path directory) {
+public record AgentSettings(String node, String nodeLabel, Path directory, InstantSource clock) {
     /** Reads the variables that {@code config/control-plane} sets. */
     public static AgentSettings from(Map<String, String> environment) {
         String node = environment.getOrDefault("REKINDLE_NODE_NAME", "");
@@ -20,6 +21,7 @@ public record AgentSettings(String node, String nodeLabel, Path directory) {
         return new AgentSettings(
                 node,
                 environment.getOrDefault("REKINDLE_NODE_LABEL", "node-role.kubernetes.io/control-plane"),
-                Path.of(ControlPlaneNames.DIRECTORY));
+                Path.of(ControlPlaneNames.DIRECTORY),
+                InstantSource.system());
     }
 }

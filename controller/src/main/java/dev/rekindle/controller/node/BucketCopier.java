@@ -52,7 +52,8 @@ final class BucketCopier implements AutoCloseable {
     private final ObjectStore local;
     private final ObjectPrefix directory;
     private final Runnable listener;
-    private final PruneJob pruneJob = new PruneJob(InstantSource.system());
+    private final InstantSource clock;
+    private final PruneJob pruneJob;
     private final WorkLoop loop;
 
     private volatile RetentionPolicy retention = RetentionPolicy.EVERYTHING;
@@ -64,12 +65,14 @@ final class BucketCopier implements AutoCloseable {
     private Duration retryInterval = MIN_RETRY_INTERVAL;
 
     /** The listener is called when the state may have changed. */
-    BucketCopier(String name, Destinations destinations, ObjectStore local, String node, Runnable listener) {
+    BucketCopier(String name, Destinations destinations, ObjectStore local, AgentSettings settings, Runnable listener) {
         this.name = name;
         this.destinations = destinations;
         this.local = local;
-        this.directory = new ObjectPrefix(ControlPlaneNames.COPY_PREFIX + node + "/");
+        this.directory = new ObjectPrefix(ControlPlaneNames.COPY_PREFIX + settings.node() + "/");
         this.listener = listener;
+        this.clock = settings.clock();
+        this.pruneJob = new PruneJob(clock);
         this.state = CopyState.unknown(name);
         this.loop = new WorkLoop("copy-" + name, this::pass);
     }
@@ -88,12 +91,12 @@ final class BucketCopier implements AutoCloseable {
     }
 
     private Duration pass() throws IOException {
-        Instant now = Instant.now();
+        Instant now = clock.instant();
         List<CatalogueEntry> backups = NodeDisk.backups(local).stream()
                 .filter(entry -> entry.verified() && !entry.time().isAfter(now))
                 .toList();
         failures.keySet().retainAll(backups.stream().map(CopyState::idOf).collect(Collectors.toSet()));
-        // Backups that wait for their turn must not be forgotten once a newer one is copied.
+        // If the store fails, all of these count as failed, and so are copied later even after a newer one.
         var pending = new ArrayDeque<>(pending(backups, now));
         try {
             OpenDestination destination = destination();

@@ -38,7 +38,7 @@ public final class NodeAgent implements AutoCloseable {
     private final AgentSettings settings;
     private final Destinations destinations;
     private final ObjectStore store;
-    private final Instant started = Instant.now();
+    private final Instant started;
     private final Map<String, BucketCopier> copiers = new ConcurrentHashMap<>();
     private final WorkLoop apiLoop = new WorkLoop("api", this::pass);
     private final WorkLoop diskLoop = new WorkLoop("disk", this::pollDisk);
@@ -51,6 +51,7 @@ public final class NodeAgent implements AutoCloseable {
         this.client = client;
         this.settings = settings;
         this.store = store;
+        this.started = settings.clock().instant();
         this.destinations = new Destinations(client, install);
         this.watch = new ApiWatch(client, settings, apiLoop::wake);
     }
@@ -90,7 +91,7 @@ public final class NodeAgent implements AutoCloseable {
             return OwnStanding.REPORT_INTERVAL;
         }
         NodeDisk disk = NodeDisk.read(settings, store);
-        Instant now = Instant.now();
+        Instant now = settings.clock().instant();
         List<CopyState> copies = followCopies(api.schedule().map(EtcdBackupSchedule::getSpec));
         var list = new BackupList(client, api, disk, store, copies, now);
         list.update();
@@ -144,7 +145,7 @@ public final class NodeAgent implements AutoCloseable {
         for (String name : wanted) {
             boolean isNew = !copiers.containsKey(name);
             BucketCopier copier = copiers.computeIfAbsent(
-                    name, _ -> new BucketCopier(name, destinations, store, settings.node(), apiLoop::wake));
+                    name, _ -> new BucketCopier(name, destinations, store, settings, apiLoop::wake));
             copier.setRetention(NodePlan.copyRetention(spec.orElseThrow()));
             if (isNew) {
                 copier.wake();
