@@ -20,8 +20,5 @@ public final class ControlPlaneNames {
     /** The verb on {@code controlplanes.rekindle.dev} that every change needs. */
     public static final String VERB = "backup-control-plane";
 
-    /** Holds an EtcdBackup until its node has deleted the files. */
-    public static final String FINALIZER = MetadataKeys.BACKUP_FINALIZER;
-
     private ControlPlaneNames() {}
 }

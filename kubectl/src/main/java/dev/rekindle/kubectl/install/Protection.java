@@ -33,7 +33,10 @@ record Protection(List<ApiObject> objects) {
 
     /** Follows the policy to its destination and claim, and returns those that are missing. What exists is the user's. */
     List<ApiObject> missing(ApiObjects api) {
-        ApiObject policy = only(ObjectKind.POLICY);
+        // Not in the manifest, which Helm and kustomize also apply to policies that have promised to keep their
+        // backups.
+        ApiObject policy = only(ObjectKind.POLICY)
+                .with(json -> json.withObject("/spec/retention").put("makesRoom", true));
         ApiObject destination = only(ObjectKind.DESTINATION);
         ApiObject claim = only(ObjectKind.CLAIM);
         var needed = new ArrayList<>(List.of(policy));

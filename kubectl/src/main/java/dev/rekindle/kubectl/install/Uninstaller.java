@@ -1,6 +1,5 @@
 package dev.rekindle.kubectl.install;
 
-import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.failure.PluginException;
@@ -57,7 +56,7 @@ record Uninstaller(ApiObjects api, Console console, Poller poller) {
                         && Remainder.namespaceContent(api, namespace.name()).isEmpty()));
     }
 
-    /** Stops the pods first: without the schedule they would prune by the defaults. The next install lists the files again. */
+    /** Stops the pods first, because they list the files again, as the next install will. */
     private void removeControlPlane() throws InterruptedException {
         NodeDaemonSet.find(api).filter(NodeDaemonSet::hasAgent).ifPresent(nodes -> {
             api.delete(ObjectId.NODE_DAEMON_SET);
@@ -66,7 +65,7 @@ record Uninstaller(ApiObjects api, Console console, Poller poller) {
         });
         awaitPodsGone(() -> NodeDaemonSet.pods(api));
         api.all(ObjectKind.BACKUP).stream().filter(Uninstaller::isOnNode).forEach(backup -> {
-            api.edit(backup, live -> retained(live).withoutFinalizer(ControlPlaneNames.FINALIZER));
+            api.edit(backup, live -> retained(live).withoutFinalizer(MetadataKeys.BACKUP_FINALIZER));
             api.delete(backup.id());
         });
     }

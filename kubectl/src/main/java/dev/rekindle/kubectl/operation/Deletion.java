@@ -52,7 +52,7 @@ public record Deletion(HasMetadata resource, DeletionPolicy policy) {
             case EtcdBackup backup -> consequenceFor(backup);
             case EtcdBackupSchedule schedule
             when ControlPlane.owns(schedule) ->
-                "the nodes stop copying, go back to hourly backups, and DELETE all but the last 24 and one a day for a week. Existing copies are kept";
+                "the nodes stop copying, and go on with its times and retention. Existing copies are kept";
             case EtcdBackupSchedule schedule
             when schedule.getMetadata().getLabels().containsKey(MetadataKeys.POLICY_LABEL) ->
                 "its backups are kept. Its EtcdBackupPolicy recreates it, unless the etcd has the annotation rekindle.dev/backup=disabled";
@@ -100,8 +100,8 @@ public record Deletion(HasMetadata resource, DeletionPolicy policy) {
                         || policy != backup.getSpec().deletionPolicy())) {
             var finalizers = new LinkedHashSet<>(backup.getMetadata().getFinalizers());
             // The controller adds its finalizer only after it has seen the policy. That is too late, and the snapshot
-            // would stay. A node has its own.
-            if (policy == DeletionPolicy.DELETE && !backup.isMarkedForDeletion() && !ControlPlane.owns(backup)) {
+            // would stay.
+            if (policy == DeletionPolicy.DELETE && !backup.isMarkedForDeletion()) {
                 finalizers.add(MetadataKeys.BACKUP_FINALIZER);
             }
             namespace.patch(

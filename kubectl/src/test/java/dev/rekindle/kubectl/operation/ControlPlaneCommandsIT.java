@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
-import dev.rekindle.common.names.ControlPlaneNames;
+import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.Sampled;
@@ -170,7 +170,7 @@ class ControlPlaneCommandsIT {
         assertThat(deleted.at("/spec/deletionPolicy").asText()).isEqualTo("Delete");
         assertThat(deleted.at("/metadata/finalizers"))
                 .map(JsonNode::asText)
-                .containsExactly(ControlPlaneNames.FINALIZER);
+                .containsExactly(MetadataKeys.BACKUP_FINALIZER);
     }
 
     @Test

@@ -78,7 +78,8 @@ final class RetentionOptions {
                 old.maxTotalSize(),
                 old.minVerified(),
                 requireNonNullElse(minAge, old.minAge()),
-                old.dryRun());
+                old.dryRun(),
+                old.makesRoom());
     }
 
     private static @Nullable Integer rule(@Nullable Integer given, @Nullable Integer old) {

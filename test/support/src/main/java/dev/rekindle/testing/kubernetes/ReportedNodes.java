@@ -54,7 +54,7 @@ public final class ReportedNodes implements AutoCloseable {
         agent.raw(API + "/etcdbackups", "POST", object("""
                 apiVersion: rekindle.dev/v1alpha1
                 kind: EtcdBackup
-                metadata: {name: %s, finalizers: [rekindle.dev/backup], labels: {rekindle.dev/schedule-uid: %s}}
+                metadata: {name: %s, labels: {rekindle.dev/schedule-uid: %s}}
                 spec: {source: {controlPlane: {nodeName: %s}}, destination: {name: node}}
                 """.formatted(
                         name, get(SCHEDULE).at("/metadata/uid"), node)));
