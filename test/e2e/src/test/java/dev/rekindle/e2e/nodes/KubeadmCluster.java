@@ -106,6 +106,25 @@ final class KubeadmCluster implements AutoCloseable {
         hack("release.d/manifests", outside.path() + "/program/lib/rekindle/share/manifests");
     }
 
+    /** Creates the destination {@code offsite} for the bucket, with one command. */
+    void createDestination(String machine) {
+        run(machine, """
+                kubectl apply -f - <<END
+                apiVersion: v1
+                kind: Secret
+                metadata: {name: offsite, namespace: rekindle-system}
+                stringData: {accessKeyID: $AWS_ACCESS_KEY_ID, secretAccessKey: $AWS_SECRET_ACCESS_KEY}
+                ---
+                apiVersion: rekindle.dev/v1alpha1
+                kind: EtcdBackupDestination
+                metadata: {name: offsite}
+                spec:
+                  namespaces: {from: All}
+                  s3: {bucket: backups, prefix: prod/, endpoint: "$AWS_ENDPOINT_URL", plainHttp: Allowed, privateNetworks: Allowed, credentials: {from: Secret, secret: {name: offsite}}}
+                END
+                """);
+    }
+
     List<String> bucketKeys() {
         return Objects.requireNonNull(bucket).requests().keys("backups");
     }

@@ -180,6 +180,35 @@ class KubeadmIT {
         }
     }
 
+    @Test
+    @Order(8)
+    void staysWithinItsMemoryLimits() {
+        cluster.createDestination("m4");
+
+        System.out.print(cluster.run("m4", """
+            kubectl rekindle schedule control-plane --copy-to offsite --recovery-file new.recovery >/dev/null
+            back_up() {
+              for name; do
+                printf -- '---\\napiVersion: rekindle.dev/v1alpha1\\nkind: EtcdBackup\\nmetadata: {name: %s}\\nspec: {source: {controlPlane: {}}, destination: {name: node}}\\n' $name
+              done | kubectl -n rekindle-nodes create -f - >/dev/null
+              kubectl -n rekindle-nodes wait eb "$name" --for=condition=Copied --timeout=4m
+              for program in with-agent node-agent; do echo $program $(grep -E 'VmHWM|RssAnon' /proc/$(pgrep -f "^/jre.*$program")/status); done
+            }
+            for round in 1 2 3; do back_up small-$round{10..29}; done
+            cd /etc/kubernetes/pki/etcd
+            for i in $(seq 500); do
+              head -c 1000000 /dev/urandom | etcdctl --endpoints https://127.0.0.1:2379 --cacert ca.crt --cert peer.crt --key peer.key put /ballast/$i >/dev/null
+            done
+            back_up large-1 large-2
+            """).out());
+
+        assertThat(cluster.run(
+                                "m4",
+                                "kubectl -n rekindle-nodes get pods --field-selector spec.nodeName=m4 -o 'jsonpath={..restartCount}'")
+                        .out())
+                .isEqualTo("0 0");
+    }
+
     private void restored(String what, CommandResult restore) {
         System.out.printf("%s: %d s%n", what, restore.took().toSeconds());
         assertThat(restore.out()).contains("reads Secrets");

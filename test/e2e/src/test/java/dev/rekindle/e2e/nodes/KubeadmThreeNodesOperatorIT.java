@@ -67,21 +67,7 @@ class KubeadmThreeNodesOperatorIT {
     @Order(2)
     void copiesToABucketWithTwoMore() {
         Instant started = Instant.now();
-        cluster.run("m1", """
-                kubectl apply -f - <<END
-                apiVersion: v1
-                kind: Secret
-                metadata: {name: offsite, namespace: rekindle-system}
-                stringData: {accessKeyID: $AWS_ACCESS_KEY_ID, secretAccessKey: $AWS_SECRET_ACCESS_KEY}
-                ---
-                apiVersion: rekindle.dev/v1alpha1
-                kind: EtcdBackupDestination
-                metadata: {name: offsite}
-                spec:
-                  namespaces: {from: All}
-                  s3: {bucket: backups, prefix: prod/, endpoint: "$AWS_ENDPOINT_URL", plainHttp: Allowed, privateNetworks: Allowed, credentials: {from: Secret, secret: {name: offsite}}}
-                END
-                """);
+        cluster.createDestination("m1");
         show("cd $OUTSIDE; " + page("Copy to a bucket"));
 
         await(
