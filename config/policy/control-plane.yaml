@@ -12,13 +12,12 @@ spec:
       operations: [CREATE, UPDATE, DELETE]
       resources: [etcdbackups, etcdbackupschedules, etcdbackupdestinations]
   matchConditions:
-  # Any object in rekindle-nodes could take a name that the agents need, and a prefix could lead into the copies.
+  # Any object in rekindle-nodes could take a name that the agents need.
   - name: concerns-the-control-plane
     expression: >-
       (has(request.namespace) && request.namespace == 'rekindle-nodes')
       || [dyn(object), dyn(oldObject)].exists(o, o != null && (
-        has(o.spec.controlPlane) || o.spec.?template.orValue(o.spec).?source.?controlPlane.hasValue()
-        || ['s3', 'gcs'].exists(store, o.spec[?store].?prefix.orValue('').matches('(^|/)control_plane/'))))
+        has(o.spec.controlPlane) || o.spec.?template.orValue(o.spec).?source.?controlPlane.hasValue()))
   # Garbage collection and namespace deletion, as in controller-only.yaml.
   - name: not-a-collector
     expression: >-
@@ -86,7 +85,7 @@ spec:
     reason: Forbidden
   - expression: >-
       request.namespace != 'rekindle-nodes' && dyn(object.spec.source).?latest[?'namespace'].orValue('') != 'rekindle-nodes'
-      && !object.spec.source.?object.?key.orValue('').matches('(^|/)control_plane/')
+      && !object.spec.source.?object.?key.orValue('').matches('(^|/)control_plane/[^/]+/[^/]+[.]enc$')
     message: >-
       the control plane's backups hold every Secret of the cluster, and are restored into no other etcd. To restore the control plane, run:
       kubectl rekindle restore --into control-plane

@@ -61,10 +61,7 @@ record ControlPlaneProbes(KubernetesClient client) {
                                 "decides where copies go",
                                 () -> destination("probe", OFFER).dryRun().create(),
                                 () -> offered.dryRun().delete(),
-                                patch(offered, "spec: {controlPlane: null}"),
-                                () -> destination("probe", BUCKET.replace("a/", "a/control_plane/"))
-                                        .dryRun()
-                                        .create()),
+                                patch(offered, "spec: {controlPlane: null}")),
                         action(
                                 "reports their state",
                                 () -> writeStatus("etcdbackups/taken"),

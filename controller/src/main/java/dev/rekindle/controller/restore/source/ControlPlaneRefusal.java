@@ -19,9 +19,9 @@ public final class ControlPlaneRefusal {
         }
     }
 
-    /** Matches at any depth, because another destination may have a shorter prefix in the same bucket. */
+    /** Matches a node's copies at any depth, because another destination may have a shorter prefix in the same bucket. */
     static void check(String key) throws ProblemException {
-        if (("/" + key).contains("/" + ControlPlaneNames.COPY_PREFIX)) {
+        if (key.matches("(.*/)?" + ControlPlaneNames.COPY_PREFIX + "[^/]+/[^/]+\\.enc")) {
             throw of("object " + key);
         }
     }

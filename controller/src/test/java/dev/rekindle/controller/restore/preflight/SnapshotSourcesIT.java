@@ -130,7 +130,7 @@ class SnapshotSourcesIT {
         StoredObjectReport moved = fixture.storeSnapshot(
                 "etcd", "moved", SNAPSHOT, manifest -> manifest.withControlPlane(Optional.of(plane)));
 
-        for (String key : List.of(moved.key(), "control_plane/m1/a.db", "prod/control_plane/m1/a.db")) {
+        for (String key : List.of(moved.key(), "control_plane/m1/a.db.enc", "prod/control_plane/m1/a.db.enc")) {
             // Not created, because admission denies such keys too.
             EtcdRestore restore = Serialization.unmarshal("""
                     metadata: {name: back, namespace: %1$s}
