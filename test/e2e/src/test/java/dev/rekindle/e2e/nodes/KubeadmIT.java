@@ -45,7 +45,8 @@ class KubeadmIT {
     @Test
     @Order(1)
     void restoresLostDataWithWhatTheDaemonSetLeft() {
-        cluster.prepareOperator();
+        cluster.hack("images", "--changed", "cli");
+        cluster.hack("cluster", "load", KubeadmCluster.REPOSITORY + "/target/images/cli.tar");
         cluster.run("m1", "cd " + KubeadmCluster.REPOSITORY + "\n" + page("Install", 0));
         Await.pollSlowly(
                 "a backup",
@@ -58,34 +59,6 @@ class KubeadmIT {
 
         cluster.awaitReady("m1");
         cluster.run("m1", "kubectl -n rekindle-nodes delete daemonset rekindle-keep --cascade=foreground");
-    }
-
-    @Test
-    @Order(7)
-    void upgradesTheDaemonSetAndListsItsBackups() {
-        String install = "cd " + KubeadmCluster.REPOSITORY + "\n";
-        cluster.run(
-                "m4",
-                "kubectl delete node m1 --ignore-not-found; rm -f /var/lib/rekindle/*\n" + install
-                        + page("Install", 0));
-        Await.pollSlowly(
-                "a backup",
-                TIMEOUT,
-                () -> cluster.run("m4", page("Monitor", 0)).out().contains("\"BackedUp\""));
-
-        cluster.run("m4", install + """
-            kubectl apply --server-side -k config/default
-            kubectl wait --for=condition=Established crd --all
-            kubectl apply --server-side -k config/control-plane
-            kubectl -n rekindle-nodes wait ebs/control-plane --for=jsonpath='{.status.completed}'=2 --timeout=4m
-            """);
-
-        assertThat(cluster.run("m4", "kubectl -n rekindle-nodes get eb -o json")
-                        .json()
-                        .path("items"))
-                .as("the old snapshot, and a new backup with the node's files")
-                .extracting(backup -> backup.at("/status/node/files").size())
-                .startsWith(1, 2);
     }
 
     @Test
@@ -178,35 +151,6 @@ class KubeadmIT {
             cluster.assertOldCredentialsWork(machine);
             cluster.awaitReady(machine);
         }
-    }
-
-    @Test
-    @Order(8)
-    void staysWithinItsMemoryLimits() {
-        cluster.createDestination("m4");
-
-        System.out.print(cluster.run("m4", """
-            kubectl rekindle schedule control-plane --copy-to offsite --recovery-file new.recovery >/dev/null
-            back_up() {
-              for name; do
-                printf -- '---\\napiVersion: rekindle.dev/v1alpha1\\nkind: EtcdBackup\\nmetadata: {name: %s}\\nspec: {source: {controlPlane: {}}, destination: {name: node}}\\n' $name
-              done | kubectl -n rekindle-nodes create -f - >/dev/null
-              kubectl -n rekindle-nodes wait eb "$name" --for=condition=Copied --timeout=4m
-              for program in with-agent node-agent; do echo $program $(grep -E 'VmHWM|RssAnon' /proc/$(pgrep -f "^/jre.*$program")/status); done
-            }
-            for round in 1 2 3; do back_up small-$round{10..29}; done
-            cd /etc/kubernetes/pki/etcd
-            for i in $(seq 500); do
-              head -c 1000000 /dev/urandom | etcdctl --endpoints https://127.0.0.1:2379 --cacert ca.crt --cert peer.crt --key peer.key put /ballast/$i >/dev/null
-            done
-            back_up large-1 large-2
-            """).out());
-
-        assertThat(cluster.run(
-                                "m4",
-                                "kubectl -n rekindle-nodes get pods --field-selector spec.nodeName=m4 -o 'jsonpath={..restartCount}'")
-                        .out())
-                .isEqualTo("0 0");
     }
 
     private void restored(String what, CommandResult restore) {

@@ -1,0 +1,89 @@
+package dev.rekindle.e2e.nodes;
+
+import static dev.rekindle.e2e.nodes.KubeadmCluster.TIMEOUT;
+import static dev.rekindle.e2e.nodes.KubeadmCluster.page;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rekindle.testing.Await;
+import java.io.IOException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** Adds the agent to {@code config/static-pods} with kustomize, on one real kubeadm node. The second test uses that install. */
+@Tag("cluster")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class KubeadmOperatorIT {
+    private final KubeadmCluster cluster = new KubeadmCluster();
+
+    @BeforeAll
+    void start() throws IOException {
+        cluster.up(1);
+        cluster.prepareOperator();
+    }
+
+    @AfterAll
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    @Order(1)
+    void upgradesTheDaemonSetAndListsItsBackups() {
+        String install = "cd " + KubeadmCluster.REPOSITORY + "\n";
+        cluster.run("m1", install + page("Install", 0));
+        Await.pollSlowly(
+                "a backup",
+                TIMEOUT,
+                () -> cluster.run("m1", page("Monitor", 0)).out().contains("\"BackedUp\""));
+
+        cluster.run("m1", install + """
+            kubectl apply --server-side -k config/default
+            kubectl wait --for=condition=Established crd --all
+            kubectl apply --server-side -k config/control-plane
+            kubectl -n rekindle-nodes wait ebs/control-plane --for=jsonpath='{.status.completed}'=2 --timeout=4m
+            """);
+
+        assertThat(cluster.run("m1", "kubectl -n rekindle-nodes get eb -o json")
+                        .json()
+                        .path("items"))
+                .as("the old snapshot, and a new backup with the node's files")
+                .extracting(backup -> backup.at("/status/node/files").size())
+                .startsWith(1, 2);
+    }
+
+    @Test
+    @Order(2)
+    void staysWithinItsMemoryLimits() {
+        cluster.createDestination("m1");
+
+        System.out.print(cluster.run("m1", """
+            kubectl rekindle schedule control-plane --copy-to offsite --recovery-file new.recovery >/dev/null
+            back_up() {
+              for name; do
+                printf -- '---\\napiVersion: rekindle.dev/v1alpha1\\nkind: EtcdBackup\\nmetadata: {name: %s}\\nspec: {source: {controlPlane: {}}, destination: {name: node}}\\n' $name
+              done | kubectl -n rekindle-nodes create -f - >/dev/null
+              kubectl -n rekindle-nodes wait eb "$name" --for=condition=Copied --timeout=4m
+              for program in with-agent node-agent; do echo $program $(grep -E 'VmHWM|RssAnon' /proc/$(pgrep -f "^/jre.*$program")/status); done
+            }
+            for round in 1 2 3; do back_up small-$round-{10..29}; done
+            cd /etc/kubernetes/pki/etcd
+            for i in $(seq 500); do
+              head -c 1000000 /dev/urandom | etcdctl --endpoints https://127.0.0.1:2379 --cacert ca.crt --cert peer.crt --key peer.key put /ballast/$i >/dev/null
+            done
+            back_up large-1 large-2
+            """).out());
+
+        assertThat(cluster.run(
+                                "m1",
+                                "kubectl -n rekindle-nodes get pods --field-selector spec.nodeName=m1 -o 'jsonpath={..restartCount}'")
+                        .out())
+                .isEqualTo("0 0");
+    }
+}
