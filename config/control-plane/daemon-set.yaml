@@ -57,13 +57,13 @@ spec:
         - --metrics-file=/var/lib/rekindle/.rekindle-keep.prom
         - --leave-program=/var/lib/rekindle/.rekindle-bin
         - --output=json
-        # With a database of 776 MB it took 212 MB; each further GB takes some 8 MB (docs/decisions/0009).
+        # The limit is above the largest heap, 512 MiB, because garbage of earlier backups can fill that.
         resources:
           requests:
             cpu: 50m
-            memory: 128Mi
+            memory: 256Mi
           limits:
-            memory: 384Mi
+            memory: 768Mi
         securityContext:
           runAsUser: 0
           runAsGroup: 0
@@ -101,9 +101,9 @@ spec:
         resources:
           requests:
             cpu: 20m
-            memory: 128Mi
+            memory: 256Mi
           limits:
-            memory: 512Mi
+            memory: 768Mi
         # Only root can read the backups.
         securityContext:
           runAsUser: 0
