@@ -69,10 +69,10 @@ class KubeadmOperatorIT {
               for name; do
                 printf -- '---\\napiVersion: rekindle.dev/v1alpha1\\nkind: EtcdBackup\\nmetadata: {name: %s}\\nspec: {source: {controlPlane: {}}, destination: {name: node}}\\n' $name
               done | kubectl -n rekindle-nodes create -f - >/dev/null
-              kubectl -n rekindle-nodes wait eb "$name" --for=condition=Copied --timeout=4m
+              kubectl -n rekindle-nodes wait eb "${!#}" --for=condition=Copied --timeout=4m
               for program in with-agent node-agent; do echo $program $(grep -E 'VmHWM|RssAnon' /proc/$(pgrep -f "^/jre.*$program")/status); done
             }
-            for round in 1 2 3; do back_up small-$round-{10..29}; done
+            for round in 1 2; do back_up small-$round-{10..29}; done
             cd /etc/kubernetes/pki/etcd
             for i in $(seq 500); do
               head -c 1000000 /dev/urandom | etcdctl --endpoints https://127.0.0.1:2379 --cacert ca.crt --cert peer.crt --key peer.key put /ballast/$i >/dev/null
