@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.rekindle.api.DestinationReference;
 import dev.rekindle.api.backup.Execution;
 import dev.rekindle.api.destination.NamespaceAccess;
+import dev.rekindle.api.schedule.Continuous;
 import dev.rekindle.api.schedule.Retention;
 import dev.rekindle.api.schema.Absent;
 import dev.rekindle.api.schema.ApiObject;
@@ -44,12 +45,28 @@ public record EtcdBackupPolicySpec(
 
         @JsonPropertyDescription("Where backups run. Job uses a pod for each attempt, for large fleets.")
         @Default("InProcess")
-        Execution execution) {
+        Execution execution,
+
+        @JsonPropertyDescription(
+                "Also records every change between the backups, for a restore to any second. Set it to {} for the defaults.")
+        @Nullable Continuous continuous) {
 
     public EtcdBackupPolicySpec {
         statefulSets = statefulSets == null ? null : List.copyOf(statefulSets);
         schedule = Absent.or(schedule, "H * * * *");
         timeZone = Absent.or(timeZone, "UTC");
         execution = Absent.or(execution, Execution.IN_PROCESS);
+    }
+
+    /** Creates a spec without {@code continuous}. */
+    public EtcdBackupPolicySpec(
+            NamespaceAccess namespaces,
+            @Nullable List<LabelSet> statefulSets,
+            String schedule,
+            String timeZone,
+            DestinationReference destination,
+            @Nullable Retention retention,
+            Execution execution) {
+        this(namespaces, statefulSets, schedule, timeZone, destination, retention, execution, null);
     }
 }

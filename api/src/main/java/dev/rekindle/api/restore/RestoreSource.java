@@ -16,18 +16,28 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** The snapshot to restore: exactly one of {@code backup}, {@code latest} and {@code object}. */
+/** The snapshot to restore: exactly one of {@code backup}, {@code latest}, {@code object} and {@code pointInTime}. */
 @ApiObject
 @ValidationRule(
-        value = "[has(self.backup), has(self.latest), has(self.object)].filter(given, given).size() == 1",
-        message = "set exactly one of backup, latest and object",
+        value =
+                "[has(self.backup), has(self.latest), has(self.object), has(self.pointInTime)].filter(given, given).size() == 1",
+        message = "set exactly one of backup, latest and object, or pointInTime alone",
         reason = "FieldValueInvalid")
 public record RestoreSource(
         @JsonPropertyDescription("An EtcdBackup.") @Nullable BackupReference backup,
 
         @JsonPropertyDescription("The newest verified backup of a cluster or schedule.") @Nullable Latest latest,
 
-        @JsonPropertyDescription("Any object in a destination, for example after all resources were lost.") @Nullable ObjectReference object) {
+        @JsonPropertyDescription("Any object in a destination, for example after all resources were lost.") @Nullable ObjectReference object,
+
+        @JsonPropertyDescription(
+                "A moment of a continuous backup. Without time and revision, the last recorded change.")
+        @Nullable PointInTime pointInTime) {
+
+    /** Creates a source without {@code pointInTime}. */
+    public RestoreSource(@Nullable BackupReference backup, @Nullable Latest latest, @Nullable ObjectReference object) {
+        this(backup, latest, object, null);
+    }
 
     /** A reference to an EtcdBackup. */
     @ApiObject
@@ -116,11 +126,27 @@ public record RestoreSource(
 
             @JsonPropertyDescription("Whether to restore a full etcd-druid snapshot without its later delta snapshots.")
             @Default("Refuse")
-            MissingIncrements missingIncrements) {
+            MissingIncrements missingIncrements,
+
+            @JsonPropertyDescription(
+                    "Whether to apply the delta snapshots that etcd-druid stored after this full snapshot. Example: true.")
+            @Nullable Boolean replayIncrements) {
         public ObjectReference {
             manifest = Absent.or(manifest, ManifestNeed.REQUIRED);
             hashCheck = Absent.or(hashCheck, HashCheck.REQUIRED);
             missingIncrements = Absent.or(missingIncrements, MissingIncrements.REFUSE);
+        }
+
+        /** Creates a reference without {@code replayIncrements}. */
+        public ObjectReference(
+                DestinationReference destination,
+                String key,
+                @Nullable String version,
+                @Nullable String sha256,
+                ManifestNeed manifest,
+                HashCheck hashCheck,
+                MissingIncrements missingIncrements) {
+            this(destination, key, version, sha256, manifest, hashCheck, missingIncrements, null);
         }
 
         /** Creates a reference with the default {@code hashCheck} and {@code missingIncrements}. */

@@ -68,7 +68,11 @@ public record EtcdBackupScheduleSpec(
 
         @JsonPropertyDescription(
                 "For the control plane: which copies to keep of each node, regardless of what its disk has. Defaults to retention.")
-        @Nullable Retention copyRetention) {
+        @Nullable Retention copyRetention,
+
+        @JsonPropertyDescription(
+                "Also records every change between the backups, for a restore to any second. Set it to {} for the defaults.")
+        @Nullable Continuous continuous) {
 
     public EtcdBackupScheduleSpec {
         timeZone = Absent.or(timeZone, "UTC");
@@ -76,6 +80,32 @@ public record EtcdBackupScheduleSpec(
         immediate = Absent.or(immediate, false);
         concurrency = Absent.or(concurrency, Concurrency.FORBID);
         failedHistoryLimit = Absent.or(failedHistoryLimit, 3);
+    }
+
+    /** Creates a spec without {@code continuous}. */
+    public EtcdBackupScheduleSpec(
+            String schedule,
+            String timeZone,
+            Boolean suspend,
+            Boolean immediate,
+            @Nullable String startingDeadline,
+            Concurrency concurrency,
+            BackupTemplate template,
+            @Nullable Retention retention,
+            Integer failedHistoryLimit,
+            @Nullable Retention copyRetention) {
+        this(
+                schedule,
+                timeZone,
+                suspend,
+                immediate,
+                startingDeadline,
+                concurrency,
+                template,
+                retention,
+                failedHistoryLimit,
+                copyRetention,
+                null);
     }
 
     /** Creates a spec without {@code copyRetention}. */

@@ -60,13 +60,57 @@ public record EtcdBackupScheduleStatus(
 
         @JsonPropertyDescription("The latest retention plan and its result.") @Nullable RetentionReport retention,
 
-        @JsonPropertyDescription("For the control plane: each selected node, by name.") @Size(max = 32) List<NodeStanding> nodes) {
+        @JsonPropertyDescription("For the control plane: each selected node, by name.") @Size(max = 32) List<NodeStanding> nodes,
+
+        @JsonPropertyDescription(
+                "State of spec.continuous. For the control plane, that of the node with the latest restorable time.")
+        @Nullable ContinuousReport continuous) {
 
     public EtcdBackupScheduleStatus {
         nodes = Absent.list(nodes);
         conditions = Absent.list(conditions);
         active = Absent.list(active);
         copies = Absent.list(copies);
+    }
+
+    /** Creates a status without {@code continuous}. */
+    public EtcdBackupScheduleStatus(
+            @Nullable Long observedGeneration,
+            List<Condition> conditions,
+            @Nullable String message,
+            @Nullable String timetable,
+            @Nullable Instant countsFrom,
+            @Nullable Instant lastScheduleTime,
+            @Nullable Instant nextScheduleTime,
+            @Nullable ScheduledRun lastRun,
+            @Nullable ScheduledRun lastSuccess,
+            @Nullable ScheduledRun lastFailure,
+            List<String> active,
+            @Nullable Integer completed,
+            List<CopyStanding> copies,
+            @Nullable Long missedRuns,
+            @Nullable MissedRun lastMissed,
+            @Nullable RetentionReport retention,
+            List<NodeStanding> nodes) {
+        this(
+                observedGeneration,
+                conditions,
+                message,
+                timetable,
+                countsFrom,
+                lastScheduleTime,
+                nextScheduleTime,
+                lastRun,
+                lastSuccess,
+                lastFailure,
+                active,
+                completed,
+                copies,
+                missedRuns,
+                lastMissed,
+                retention,
+                nodes,
+                null);
     }
 
     /** Creates a status without {@code nodes}. */

@@ -48,9 +48,39 @@ public record NodeStanding(
         @JsonPropertyDescription(
                 "Why the node's backups fail or are overdue; absent if they work. Example: the node has not reported since 2026-11-27T03:16:00Z.")
         @Sentence
-        @Nullable String problem) {
+        @Nullable String problem,
+
+        @JsonPropertyDescription("State of the node's continuous backup, without its activity.") @Nullable ContinuousReport continuous) {
 
     public NodeStanding {
         copies = Absent.list(copies);
+    }
+
+    /** Creates a state without {@code continuous}. */
+    public NodeStanding(
+            String name,
+            @Nullable Instant reportTime,
+            @Nullable Instant nextScheduleTime,
+            @Nullable ScheduledRun lastSuccess,
+            @Nullable ScheduledRun lastFailure,
+            @Nullable Integer completed,
+            @Nullable Long failures,
+            @Nullable Long missedRuns,
+            @Nullable Long freeBytes,
+            List<CopyStanding> copies,
+            @Nullable String problem) {
+        this(
+                name,
+                reportTime,
+                nextScheduleTime,
+                lastSuccess,
+                lastFailure,
+                completed,
+                failures,
+                missedRuns,
+                freeBytes,
+                copies,
+                problem,
+                null);
     }
 }

@@ -19,6 +19,9 @@ class CrdCompatibilityTest {
     /** CEL rules added after a release, each with the reason why it rejects no object that the release accepted. */
     private static final Map<String, String> ALLOWED_RULES = Map.ofEntries(
             Map.entry(
+                    "[has(self.backup), has(self.latest), has(self.object), has(self.pointInTime)].filter(given, given).size() == 1",
+                    "pointInTime is a fourth choice"),
+            Map.entry(
                     "has(self.clients) == has(oldSelf.clients) && (!has(self.clients) || self.clients == oldSelf.clients) && has(self.pause) == has(oldSelf.pause) && (!has(self.pause) || self.pause == oldSelf.pause)",
                     "clients and pause are new: no released object has them"),
             Map.entry(
