@@ -273,14 +273,25 @@
         <artifactId>proto-google-common-protos</artifactId>
         <version>${googleprotos.version}</version>
       </dependency>
-      <!-- etcd's messages and stubs only, without jetcd's Vert.x client: docs/decisions/0002. -->
+      <!-- jetcd's stubs need Vert.x's types, but none of its transports: docs/decisions/0002. -->
+      <dependency>
+        <groupId>io.etcd</groupId>
+        <artifactId>jetcd-core</artifactId>
+        <version>${jetcd.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
       <dependency>
         <groupId>io.etcd</groupId>
         <artifactId>jetcd-grpc</artifactId>
         <version>${jetcd.version}</version>
         <exclusions>
           <exclusion>
-            <groupId>io.vertx</groupId>
+            <groupId>io.netty</groupId>
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
@@ -797,6 +808,11 @@
                     <exclude>io.netty:netty-handler:(,4.2)</exclude>
                     <exclude>io.netty:netty-codec-http2:(,4.2)</exclude>
                   </excludes>
+                  <includes>
+                    <include>io.vertx:vertx-core</include>
+                    <include>io.vertx:vertx-core-logging</include>
+                    <include>io.vertx:vertx-grpc</include>
+                  </includes>
                 </bannedDependencies>
               </rules>
             </configuration>

@@ -29,6 +29,10 @@
     </dependency>
     <dependency>
       <groupId>io.etcd</groupId>
+      <artifactId>jetcd-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.etcd</groupId>
       <artifactId>jetcd-grpc</artifactId>
     </dependency>
     <dependency>

@@ -26,11 +26,16 @@ public record BackupKeys(ObjectKey object, ObjectKey manifest) {
     private static final String MANIFEST = ".manifest.json";
     private static final String FILES = ".files.tar.gz";
     private static final String SIGNATURE = MANIFEST + ".sig";
-    private static final DateTimeFormatter STAMP =
+
+    /** The form of a time in a key. */
+    public static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
     /** The name prefix of a drill's temporary backup directory. */
     private static final String DRILL = "rekindle-drill-";
+
+    /** No etcd can have this name, and older releases take what is in it for foreign objects. */
+    private static final String LOG = "change_log/";
 
     private static final String BEFORE_RESTORE = "/before_restore/";
 
@@ -86,6 +91,34 @@ public record BackupKeys(ObjectKey object, ObjectKey manifest) {
     public static boolean isOfADrill(ObjectKey key) {
         String directory = key.value().substring(0, key.value().lastIndexOf('/') + 1);
         return directory.startsWith(DRILL) || directory.contains("/" + DRILL);
+    }
+
+    /** Returns where the changes between the backups of a directory are stored. */
+    public static ObjectPrefix logOf(ObjectPrefix directory) {
+        return new ObjectPrefix(directory.value() + LOG);
+    }
+
+    /** Returns where a change log names the backups that it needs, so that retention does not have to read the log. */
+    public static ObjectPrefix pinsOf(ObjectPrefix directory) {
+        return new ObjectPrefix(logOf(directory).value() + "bases/");
+    }
+
+    /** Returns the key that exists while a change log needs this backup. */
+    public static ObjectKey pinOf(ObjectKey object) {
+        return pinsOf(directoryOf(object)).key(object.name() + ".pin");
+    }
+
+    /** Returns the directory of a key. */
+    public static ObjectPrefix directoryOf(ObjectKey key) {
+        return new ObjectPrefix(key.value().substring(0, key.value().lastIndexOf('/') + 1));
+    }
+
+    /** Returns the directory whose change log contains a key, if any. */
+    public static Optional<ObjectPrefix> loggedDirectory(ObjectKey key) {
+        int start = ("/" + key.value()).indexOf("/" + LOG);
+        return start < 0
+                ? Optional.empty()
+                : Optional.of(new ObjectPrefix(key.value().substring(0, start)));
     }
 
     /** Returns an object's key with its default manifest key. */

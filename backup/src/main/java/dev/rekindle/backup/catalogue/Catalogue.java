@@ -17,13 +17,15 @@ import java.util.stream.Stream;
  * @param entries newest first
  * @param unnameable names of foreign objects that are not valid keys, quoted and escaped
  * @param links symbolic links, which are not followed; a link to a directory ends with {@code /}
+ * @param logs the directories that have a change log, whose objects are not entries
  */
 public record Catalogue(
         String location,
         ObjectPrefix prefix,
         List<CatalogueEntry> entries,
         List<String> unnameable,
-        List<String> links) {
+        List<String> links,
+        List<ObjectPrefix> logs) {
 
     /**
      * The number of entries in each state.
@@ -49,6 +51,7 @@ public record Catalogue(
         // A listing may repeat a name if the store changes meanwhile.
         unnameable = unnameable.stream().distinct().toList();
         links = List.copyOf(links);
+        logs = List.copyOf(logs);
         entries = entries.stream().sorted(CatalogueEntry.NEWEST_FIRST).toList();
     }
 

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  *
  * @param time the start time from the manifest, or else the timestamp in the name, or else the modification time
  * @param files a control plane's files, if the manifest names them and they exist
+ * @param logBase whether a change log needs it, so that retention keeps it
  */
 public record CatalogueEntry(
         Optional<StoredObject> object,
@@ -27,7 +28,8 @@ public record CatalogueEntry(
         BackupState state,
         SignatureCheck signatureCheck,
         Instant time,
-        Optional<StoredObject> files) {
+        Optional<StoredObject> files,
+        boolean logBase) {
 
     /** Newest first, then by descending key. */
     public static final Comparator<CatalogueEntry> NEWEST_FIRST = Comparator.comparing(CatalogueEntry::time)
@@ -51,7 +53,12 @@ public record CatalogueEntry(
             BackupState state,
             SignatureCheck signatureCheck,
             Instant time) {
-        this(object, manifest, signature, state, signatureCheck, time, Optional.empty());
+        this(object, manifest, signature, state, signatureCheck, time, Optional.empty(), false);
+    }
+
+    /** Returns a copy that a change log needs. */
+    public CatalogueEntry asLogBase() {
+        return new CatalogueEntry(object, manifest, signature, state, signatureCheck, time, files, true);
     }
 
     /** Returns the key of the object, or else of the manifest, or else of the signature. */
@@ -128,7 +135,8 @@ public record CatalogueEntry(
                         new BackupState.Suspect(content, reason),
                         signatureCheck,
                         time,
-                        files)
+                        files,
+                        logBase)
                 : this;
     }
 

@@ -4,16 +4,15 @@ import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.catalogue.ManifestReader.Reading;
 import dev.rekindle.backup.manifest.ManifestVerifier;
 import dev.rekindle.objectstore.ObjectKey;
-import dev.rekindle.objectstore.ObjectPage;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
-import dev.rekindle.objectstore.PageToken;
 import dev.rekindle.objectstore.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -47,12 +46,36 @@ public final class CatalogueReader {
     public Catalogue read(ObjectPrefix prefix) throws IOException {
         List<String> unnameable = new ArrayList<>();
         Set<String> links = new TreeSet<>();
-        NavigableMap<ObjectKey, StoredObject> objects = list(prefix, unnameable, links);
+        NavigableMap<ObjectKey, StoredObject> objects = new TreeMap<>();
+        Set<ObjectPrefix> logs = Listing.withoutLogs(store, prefix, page -> {
+            // A store may list an object twice during a write, or wrongly list one outside the prefix.
+            page.objects().stream()
+                    .filter(object -> prefix.contains(object.key()))
+                    .forEach(object -> objects.put(object.key(), object));
+            unnameable.addAll(page.unnameable());
+            links.addAll(page.links());
+        });
+        var pins = new HashSet<ObjectKey>();
+        for (ObjectPrefix directory : logs) {
+            Listing.all(store, BackupKeys.pinsOf(directory)).forEach(pin -> pins.add(pin.key()));
+        }
         Map<ObjectKey, StoredObject> signatures = signatures(objects);
         List<CatalogueEntry> entries =
                 new ManifestMatcher(objects, signatures, readings(objects, signatures)).entries();
         return new Catalogue(
-                store.location(), prefix, new LinkedParts(links).mark(entries), unnameable, List.copyOf(links));
+                store.location(),
+                prefix,
+                new LinkedParts(links)
+                        .mark(entries).stream()
+                                .map(entry -> !pins.isEmpty()
+                                                && entry.verified()
+                                                && pins.contains(BackupKeys.pinOf(entry.key()))
+                                        ? entry.asLogBase()
+                                        : entry)
+                                .toList(),
+                unnameable,
+                List.copyOf(links),
+                List.copyOf(logs));
     }
 
     /**
@@ -92,31 +115,6 @@ public final class CatalogueReader {
             throw failure.get();
         }
         return result;
-    }
-
-    private NavigableMap<ObjectKey, StoredObject> list(ObjectPrefix prefix, List<String> unnameable, Set<String> links)
-            throws ObjectStoreException {
-        var objects = new TreeMap<ObjectKey, StoredObject>();
-        ObjectPage page = store.list(prefix);
-        while (true) {
-            // A store may list an object twice during a write, or wrongly list one outside the prefix.
-            page.objects().stream()
-                    .filter(object -> prefix.contains(object.key()))
-                    .forEach(object -> objects.put(object.key(), object));
-            unnameable.addAll(page.unnameable());
-            links.addAll(page.links());
-            Optional<PageToken> next = page.next();
-            if (next.isEmpty()) {
-                return objects;
-            }
-            page = store.list(prefix, next.get());
-            if (page.next().equals(next)) {
-                throw new ObjectStoreException(
-                        Kind.UNAVAILABLE,
-                        "the listing of " + store.location() + prefix
-                                + " makes no progress: the store repeats the same page");
-            }
-        }
     }
 
     /** Indexes signatures by manifest key. */

@@ -1,10 +1,8 @@
 package dev.rekindle.backup.catalogue;
 
-import dev.rekindle.objectstore.ObjectPage;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -45,18 +43,10 @@ public record DruidDeltas(int files, long from, long to) {
 
     /** Lists the delta snapshots directly under a prefix. */
     public static List<String> in(ObjectStore store, ObjectPrefix prefix) throws ObjectStoreException {
-        var names = new ArrayList<String>();
-        ObjectPage page = store.list(prefix);
-        while (true) {
-            page.objects().stream()
-                    .map(object -> object.key().value().substring(prefix.value().length()))
-                    .filter(name -> name.startsWith("Incr-"))
-                    .forEach(names::add);
-            if (page.next().isEmpty()) {
-                return names;
-            }
-            page = store.list(prefix, page.next().get());
-        }
+        return Listing.all(store, prefix).stream()
+                .map(object -> object.key().value().substring(prefix.value().length()))
+                .filter(name -> name.startsWith("Incr-"))
+                .toList();
     }
 
     /** Describes what a restore would lack. */

@@ -116,7 +116,7 @@ final class ManifestMatcher {
                         BackupKeys.filesOf(key, parsed.manifest()).map(found::get);
                 files.map(StoredObject::key).ifPresent(matched::add);
                 entries.add(new CatalogueEntry(
-                        object, Optional.of(manifest), signature, state, parsed.signature(), time, files));
+                        object, Optional.of(manifest), signature, state, parsed.signature(), time, files, false));
             }
         }
     }

@@ -1,12 +1,14 @@
 package dev.rekindle.backup.encoding;
 
 import com.google.crypto.tink.AccessesPartialKey;
+import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.InsecureSecretKeyAccess;
 import com.google.crypto.tink.KeysetHandle;
 import com.google.crypto.tink.StreamingAead;
 import com.google.crypto.tink.streamingaead.AesGcmHkdfStreamingKey;
 import com.google.crypto.tink.streamingaead.PredefinedStreamingAeadParameters;
 import com.google.crypto.tink.streamingaead.StreamingAeadConfig2026;
+import com.google.crypto.tink.subtle.AesGcmJce;
 import com.google.crypto.tink.util.SecretBytes;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
@@ -40,6 +42,11 @@ public final class DataKey {
     /** Returns the key as 64 hex digits. Use it only for a restore ticket. */
     public String hex() {
         return HexFormat.of().formatHex(bytes());
+    }
+
+    /** Returns AES-256-GCM, which puts a random 12-byte nonce before the ciphertext. */
+    Aead aead() throws GeneralSecurityException {
+        return new AesGcmJce(bytes());
     }
 
     @AccessesPartialKey

@@ -24,24 +24,29 @@ public final class KeyCheck {
         Optional<StoredEncoding.Encryption> encryption = manifest.encoding().flatMap(StoredEncoding::encryption);
         return encryption.isEmpty()
                 ? Optional.empty()
-                : Optional.of(dataKey(manifest, encryption.get(), List.copyOf(keys)));
+                : Optional.of(unwrap(
+                        manifest.object().key(),
+                        encryption.get().recipients(),
+                        associatedData(manifest, encryption.get()),
+                        keys));
     }
 
-    private static DataKey dataKey(Manifest manifest, StoredEncoding.Encryption encryption, List<PrivateKeys> keys)
+    static DataKey unwrap(
+            String object,
+            List<StoredEncoding.Recipient> wrapped,
+            AssociatedData associatedData,
+            List<PrivateKeys> keys)
             throws EncodingException {
-        String object = manifest.object().key();
-        List<String> recipients = encryption.recipients().stream()
-                .map(StoredEncoding.Recipient::keyId)
-                .toList();
+        List<String> recipients =
+                wrapped.stream().map(StoredEncoding.Recipient::keyId).toList();
         if (keys.isEmpty()) {
             throw new EncodingException(
                     Reason.KEY_MISSING,
                     object + " is encrypted for the keys " + String.join(", ", recipients)
                             + "; specify the private key of one of them");
         }
-        AssociatedData associatedData = associatedData(manifest, encryption);
         for (PrivateKeys candidate : keys) {
-            for (StoredEncoding.Recipient recipient : encryption.recipients()) {
+            for (StoredEncoding.Recipient recipient : wrapped) {
                 if (candidate.ids().contains(recipient.keyId())) {
                     return candidate.unwrap(bytes(object, recipient), associatedData);
                 }

@@ -154,6 +154,9 @@ final class DirectoryPlan {
                 .limit(Math.max(0, missing))
                 .forEach(entry ->
                         keepBecause(entry.key(), "one of the " + minimum + " verified backups that are always kept"));
+        verified.stream()
+                .filter(CatalogueEntry::logBase)
+                .forEach(entry -> keepBecause(entry.key(), "the continuous backup builds on it"));
         keepBeforeRegressions(summaries);
         if (twoClusters.isPresent()) {
             AlternatingClusters.lastBeforeEachSwitch(summaries)

@@ -8,6 +8,7 @@ import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
+import dev.rekindle.backup.catalogue.Listing;
 import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.controller.backup.DiscoveryLabels;
 import dev.rekindle.controller.destination.Destinations;
@@ -17,11 +18,8 @@ import dev.rekindle.controller.kube.PagedList;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.StatusText;
 import dev.rekindle.objectstore.ObjectKey;
-import dev.rekindle.objectstore.ObjectPage;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStoreException;
-import dev.rekindle.objectstore.ObjectStoreException.Kind;
-import dev.rekindle.objectstore.PageToken;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -113,22 +111,10 @@ final class DiscoveryScan {
     }
 
     private void list() throws ObjectStoreException {
-        ObjectPage page = open.store().list(ObjectPrefix.ROOT);
-        while (true) {
+        Listing.withoutLogs(open.store(), ObjectPrefix.ROOT, page -> {
             page.objects().forEach(newest::add);
             page.unnameable().forEach(name -> newest.foreign(name, "the name is not a valid Rekindle object key"));
-            Optional<PageToken> next = page.next();
-            if (next.isEmpty()) {
-                return;
-            }
-            page = open.store().list(ObjectPrefix.ROOT, next.get());
-            if (page.next().equals(next)) {
-                throw new ObjectStoreException(
-                        Kind.UNAVAILABLE,
-                        "the listing of " + open.store().location()
-                                + " does not advance: the store returned the same page again");
-            }
-        }
+        });
     }
 
     private void inspect(ObjectKey key, KnownBackups known, CatalogueReader reader) throws IOException {

@@ -5,6 +5,7 @@ import dev.rekindle.backup.BackupException;
 import dev.rekindle.backup.copy.CopyException;
 import dev.rekindle.backup.encoding.EncodingException;
 import dev.rekindle.backup.etcd.EtcdException;
+import dev.rekindle.backup.log.LogException;
 import dev.rekindle.backup.manifest.ManifestException;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.objectstore.ObjectStoreException;
@@ -50,6 +51,7 @@ public final class Problems {
             case BackupException e -> new ProblemException(reason(e.reason()), messageOf(e), e);
             case SnapshotCorruptException e -> new ProblemException(Reason.SNAPSHOT_CORRUPT, messageOf(e), e);
             case EncodingException e -> new ProblemException(reason(e.reason()), messageOf(e), e);
+            case LogException e -> new ProblemException(reason(e.reason()), messageOf(e), e);
             case CopyException e -> new ProblemException(reason(e.reason()), messageOf(e), e);
             case ManifestException e -> new ProblemException(Reason.SIGNATURE_INVALID, messageOf(e), e);
             case IOException e -> new ProblemException(Reason.DISK_FAILED, "the disk failed: " + messageOf(e), e);
@@ -114,6 +116,13 @@ public final class Problems {
             case CORRUPT_ALARM -> Reason.SOURCE_CORRUPT;
             case STORE_DIFFERS -> Reason.CHECKSUM_MISMATCH;
             case CANCELLED -> Reason.INTERRUPTED;
+        };
+    }
+
+    private static Reason reason(LogException.Reason reason) {
+        return switch (reason) {
+            case NOT_RESTORABLE, AMBIGUOUS, LATER_FORMAT -> Reason.BAD_REQUEST;
+            case DAMAGED, MISMATCH -> Reason.SNAPSHOT_CORRUPT;
         };
     }
 

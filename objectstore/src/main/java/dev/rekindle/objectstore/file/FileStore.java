@@ -155,7 +155,7 @@ public final class FileStore implements ObjectStore {
 
     @Override
     public ObjectPage list(ObjectPrefix prefix, PageToken token) throws ObjectStoreException {
-        return list(prefix, token.value());
+        return list(prefix, token.skipsTo().orElse(token.value()));
     }
 
     @Override

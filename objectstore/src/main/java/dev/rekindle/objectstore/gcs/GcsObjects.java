@@ -65,7 +65,9 @@ final class GcsObjects {
         var options = new ArrayList<>(List.of(
                 BlobListOption.prefix(root + prefix.value()),
                 BlobListOption.pageSize(client.options().pageSize())));
-        token.ifPresent(from -> options.add(BlobListOption.pageToken(from.value())));
+        token.ifPresent(from -> options.add(from.skipsTo()
+                .map(key -> BlobListOption.startOffset(root + key))
+                .orElseGet(() -> BlobListOption.pageToken(from.value()))));
         Page<Blob> page = client.retries()
                 .run(
                         "list",

@@ -29,7 +29,10 @@ final class S3Listing {
         ListObjectsV2Response page = calls.call("list", calls.location() + prefix, client -> {
             return client.listObjectsV2(request -> {
                 request.bucket(options.bucket()).prefix(below).maxKeys(options.pageSize());
-                token.ifPresent(from -> request.continuationToken(from.value()));
+                token.ifPresent(from -> from.skipsTo()
+                        .ifPresentOrElse(
+                                key -> request.startAfter(options.prefix().value() + key),
+                                () -> request.continuationToken(from.value())));
             });
         });
         Optional<PageToken> next = Boolean.TRUE.equals(page.isTruncated())

@@ -4,6 +4,7 @@ import dev.rekindle.backup.BackupException;
 import dev.rekindle.backup.copy.CopyException;
 import dev.rekindle.backup.encoding.EncodingException;
 import dev.rekindle.backup.etcd.EtcdException;
+import dev.rekindle.backup.log.LogException;
 import dev.rekindle.backup.manifest.ManifestException;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.common.process.ExitCode;
@@ -42,6 +43,14 @@ public final class ErrorReports {
                 ErrorReport.of(
                         e.reason() == CopyException.Reason.RENAMED ? ExitCode.USAGE : ExitCode.SNAPSHOT,
                         "Copy" + camelCase(e.reason()),
+                        text(e));
+            case LogException e ->
+                ErrorReport.of(
+                        switch (e.reason()) {
+                            case NOT_RESTORABLE, AMBIGUOUS, LATER_FORMAT -> ExitCode.USAGE;
+                            case DAMAGED, MISMATCH -> ExitCode.SNAPSHOT;
+                        },
+                        "Log" + camelCase(e.reason()),
                         text(e));
             case EncodingException e -> ofEncoding(e);
             case ManifestException e -> ErrorReport.of(ExitCode.USAGE, "BadManifest", text(e));
