@@ -55,6 +55,7 @@ record LinkedParts(Set<String> links) {
                 new BackupState.ManifestUnreadable(String.valueOf(failure.getMessage()), Optional.of(failure)),
                 new SignatureCheck.NotChecked(),
                 entry.time(),
-                entry.files());
+                entry.files(),
+                entry.logBase());
     }
 }
