@@ -279,6 +279,10 @@ public final class ObjectStoreContract {
         assertThat(first.objects()).hasSize(3);
         assertThat(first.next()).isPresent();
         assertThat(keys(store, new ObjectPrefix("p/"))).isEqualTo(expected);
+        assertThat(store.list(new ObjectPrefix("p/"), PageToken.after(new ObjectKey("p/1/~")))
+                        .objects())
+                .extracting(object -> object.key().value())
+                .containsExactly("p/2/8", "p/2/9");
     }
 
     private void ticketReadsExactlyOneVersion(ObjectStore store) throws Exception {

@@ -15,7 +15,6 @@ import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -30,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Stores each object as a plain file in a directory, usually a mounted volume.
@@ -181,21 +179,13 @@ public final class FileStore implements ObjectStore {
         return new FileProbe(this, prefix).run();
     }
 
-    /** {@inheritDoc} {@link #create} also sweeps its target directory. Locked uploads are active and are kept. */
+    /** {@inheritDoc} {@link #create} also sweeps its target directory. Locked uploads are active and are kept.
+     * Below a prefix other than the root, directories that have been empty for that long are deleted too. */
     @Override
     public int sweep(ObjectPrefix prefix, Duration age) throws ObjectStoreException {
         Path directory = root.resolve(prefix.value());
-        try (Stream<Path> below =
-                Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS) ? Files.walk(directory) : Stream.empty()) {
-            int removed = 0;
-            for (Path each : (Iterable<Path>)
-                    below.filter(path -> Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))::iterator) {
-                removed += staleUploads.sweep(each, age).size();
-            }
-            return removed;
-        } catch (UncheckedIOException e) {
-            IOException cause = e.getCause();
-            throw FileErrors.explain("sweep", directory, cause == null ? new IOException(e) : cause);
+        try {
+            return staleUploads.sweepTree(directory, age, !prefix.equals(ObjectPrefix.ROOT));
         } catch (IOException e) {
             throw FileErrors.explain("sweep", directory, e);
         }

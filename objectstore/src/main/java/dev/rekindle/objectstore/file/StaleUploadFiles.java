@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -15,6 +17,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Finds and removes the files of uploads whose process died. */
 final class StaleUploadFiles {
@@ -41,6 +44,33 @@ final class StaleUploadFiles {
                     removed.add(file);
                 }
             }
+        }
+        return removed;
+    }
+
+    /** Sweeps a directory and all below it, while others create and delete files there. Returns the number of uploads. */
+    int sweepTree(Path directory, Duration age, boolean deleteEmpty) throws IOException {
+        if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            return 0;
+        }
+        int removed = 0;
+        try (DirectoryStream<Path> children = Files.newDirectoryStream(directory)) {
+            for (Path child : children) {
+                removed += sweepTree(child, age, deleteEmpty);
+            }
+            removed += sweep(directory, age).size();
+            if (deleteEmpty
+                    && Files.getLastModifiedTime(directory)
+                            .toInstant()
+                            .plus(age)
+                            .plus(MIN_AGE)
+                            .isBefore(clock.instant())) {
+                Files.delete(directory);
+            }
+        } catch (NoSuchFileException | DirectoryNotEmptyException _) {
+            // Another sweep has deleted the directory, or it is in use.
+        } catch (DirectoryIteratorException e) {
+            throw Objects.requireNonNull(e.getCause());
         }
         return removed;
     }

@@ -7,7 +7,7 @@ import java.util.zip.CRC32C;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /**
- * Buffers one part. Starts small, because most objects are manifests of a few KiB. Then grows to full size in one step,
+ * Buffers one part. Starts small, because most objects are manifests of a few KiB. Then grows to full size in two steps,
  * because gradual growth would leave as much again in long-lived garbage.
  */
 final class PartBuffer {
@@ -27,7 +27,8 @@ final class PartBuffer {
     void fill(ByteBuffer source) {
         int count = Math.min(source.remaining(), capacity - length);
         if (length + count > bytes.length) {
-            bytes = Arrays.copyOf(bytes, capacity);
+            // The first step is exact, for an object that is written at once.
+            bytes = Arrays.copyOf(bytes, bytes.length == INITIAL_BYTES ? length + count : capacity);
         }
         source.get(bytes, length, count);
         crc.update(bytes, length, count);

@@ -240,6 +240,20 @@ class FileStoreIT {
     }
 
     @Test
+    void sweepsOldEmptyDirectoriesOnlyBelowAPrefix() throws IOException {
+        Path empty = Files.createDirectories(directory.resolve("log/old"));
+        FileStore store = FileStore.open(
+                directory, FileStoreOptions.DEFAULTS, () -> Instant.now().plus(Duration.ofDays(3)));
+        put(store, new ObjectKey("log/used/1"), "1");
+
+        store.sweep(ObjectPrefix.ROOT, Duration.ofDays(1));
+        store.sweep(new ObjectPrefix("log/"), Duration.ofDays(4));
+        assertThat(empty).exists();
+        store.sweep(new ObjectPrefix("log/"), Duration.ofDays(1));
+        assertThat(names("log")).containsExactly("used");
+    }
+
+    @Test
     void neverSweepsItsOwnLiveUpload() throws IOException {
         InstantSource later = () -> Instant.now().plus(Duration.ofDays(3));
         FileStore store = FileStore.open(directory, FileStoreOptions.DEFAULTS, later);

@@ -91,7 +91,8 @@ final class FakeBucket {
         var items = new ArrayList<Map<String, Object>>();
         var page = new TreeMap<String, Object>(Map.of("kind", "storage#objects"));
         for (FakeObject object : objects.tailMap(after, false).values()) {
-            if (!object.name().startsWith(prefix)) {
+            if (!object.name().startsWith(prefix)
+                    || object.name().compareTo(query.getOrDefault("startOffset", "")) < 0) {
                 continue;
             }
             if (items.size() == size) {
