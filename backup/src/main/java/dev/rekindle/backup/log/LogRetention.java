@@ -30,6 +30,8 @@ import java.util.stream.Stream;
  */
 public record LogRetention(Set<ObjectKey> bases, List<ListedSegment> expired) {
 
+    private static final Duration EMPTY_DIRECTORY_AGE = Duration.ofDays(1);
+
     /** Plans without changing anything. */
     public static LogRetention plan(LogIndex index, Instant now, Duration window) throws IOException {
         List<Restorable> parts = index.restorable();
@@ -106,6 +108,13 @@ public record LogRetention(Set<ObjectKey> bases, List<ListedSegment> expired) {
                 log.store().delete(object.key(), object.version());
             } catch (ObjectStoreException e) {
                 rethrowUnless(ObjectStoreException.Kind.NOT_FOUND, e);
+            }
+        }
+        if (!expired.isEmpty()) {
+            try {
+                log.store().sweep(BackupKeys.logOf(log.directory()), EMPTY_DIRECTORY_AGE);
+            } catch (ObjectStoreException _) {
+                // Only a volume has empty directories, and a bucket may deny the call.
             }
         }
     }

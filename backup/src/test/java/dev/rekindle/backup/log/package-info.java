@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.backup.log;
+
+import org.jspecify.annotations.NullMarked;
