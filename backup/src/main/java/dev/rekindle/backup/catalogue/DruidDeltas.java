@@ -10,14 +10,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The delta snapshots that etcd-druid stored after a full snapshot. Only {@code etcdbrctl restore} can apply them, so a
- * restore of the full snapshot lacks their events.
+ * The delta snapshots that etcd-druid stored after a full snapshot. A restore of the full snapshot
+ * alone lacks their events.
  *
  * @param from the revision of the full snapshot
  * @param to the last revision of the deltas
  */
 public record DruidDeltas(int files, long from, long to) {
-    private static final Pattern NAME = Pattern.compile("(Full|Incr)-[0-9]{8,}-([0-9]{8,18})-[0-9]{9,11}(\\..*)?");
+    private static final Pattern NAME = Pattern.compile("(Full|Incr)-[0-9]{8,}-([0-9]{8,18})-[0-9]{9,11}(\\.[^/]*)?");
 
     /**
      * Finds the deltas after a full snapshot. Returns empty if there are none or the name is not etcd-druid's.
@@ -32,13 +32,17 @@ public record DruidDeltas(int files, long from, long to) {
         }
         long from = Long.parseLong(snapshot.group(2));
         List<Long> reach = beside.stream()
-                .map(NAME::matcher)
-                .filter(name -> name.matches() && name.group(1).equals("Incr"))
-                .map(name -> Long.parseLong(name.group(2)))
+                .map(DruidDeltas::lastRevision)
                 .filter(last -> last > from)
                 .sorted()
                 .toList();
         return reach.isEmpty() ? Optional.empty() : Optional.of(new DruidDeltas(reach.size(), from, reach.getLast()));
+    }
+
+    /** Returns the last revision of the delta snapshot with this name, or 0 for any other name. */
+    public static long lastRevision(String name) {
+        Matcher parts = NAME.matcher(name);
+        return parts.matches() && parts.group(1).equals("Incr") ? Long.parseLong(parts.group(2)) : 0;
     }
 
     /** Lists the delta snapshots directly under a prefix. */

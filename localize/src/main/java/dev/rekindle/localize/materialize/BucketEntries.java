@@ -5,6 +5,8 @@ import dev.rekindle.bbolt.Cursor;
 import dev.rekindle.bbolt.PageLayout;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.bbolt.SnapshotCorruptException.Kind;
+import dev.rekindle.bbolt.internal.LeafEntry;
+import dev.rekindle.bbolt.internal.PageEncoder;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.Collection;

@@ -1,6 +1,8 @@
 package dev.rekindle.localize.materialize;
 
 import dev.rekindle.bbolt.Meta;
+import dev.rekindle.bbolt.internal.LeafEntry;
+import dev.rekindle.bbolt.internal.PageEncoder;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,7 +35,7 @@ final class NewPages {
      */
     MemorySegment bucket(long sequence, BucketEntries entries) {
         return entries.imageSize() <= pageSize / 4
-                ? PageEncoder.inlineBucket(sequence, entries)
+                ? PageEncoder.inlineBucket(sequence, entries.all())
                 : PageEncoder.treeBucket(addLeaf(entries.all()), sequence);
     }
 

@@ -6,6 +6,8 @@ import dev.rekindle.bbolt.BboltFile;
 import dev.rekindle.bbolt.Bucket;
 import dev.rekindle.bbolt.Page;
 import dev.rekindle.bbolt.SnapshotCorruptException.Kind;
+import dev.rekindle.bbolt.internal.LeafEntry;
+import dev.rekindle.bbolt.internal.PageEncoder;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;

@@ -8,6 +8,7 @@ import dev.rekindle.bbolt.BboltFile;
 import dev.rekindle.bbolt.Bucket;
 import dev.rekindle.bbolt.Cursor;
 import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.bbolt.internal.LeafEntry;
 import dev.rekindle.localize.identity.ClusterIdentity;
 import dev.rekindle.localize.identity.InitialCluster;
 import dev.rekindle.localize.identity.PeerUrl;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rekindle.bbolt.BboltFile;
 import dev.rekindle.bbolt.Cursor;
+import dev.rekindle.bbolt.internal.LeafEntry;
 import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.identity.ClusterIdentity;
 import dev.rekindle.localize.identity.InitialCluster;

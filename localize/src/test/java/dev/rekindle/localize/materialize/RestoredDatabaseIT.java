@@ -12,6 +12,8 @@ import dev.rekindle.bbolt.MetaPages;
 import dev.rekindle.bbolt.PageLayout;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.bbolt.StructureCheck;
+import dev.rekindle.bbolt.internal.LeafEntry;
+import dev.rekindle.bbolt.internal.PageEncoder;
 import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.identity.ClusterIdentity;
 import dev.rekindle.localize.identity.EtcdMemberJson;
@@ -405,7 +407,7 @@ class RestoredDatabaseIT {
 
     @Test
     void rejectsBucketNestedInMeta() throws Exception {
-        LeafEntry nested = LeafEntry.bucket("nested", PageEncoder.inlineBucket(0, new BucketEntries("nested")));
+        LeafEntry nested = LeafEntry.bucket("nested", PageEncoder.inlineBucket(0, List.of()));
         SyntheticDatabase.etcd(4096, 0).bucket("meta", List.of(nested)).write(file);
 
         assertThatThrownBy(() -> EditedFile.apply(file, members(1), NO_BUMP))

@@ -8,6 +8,7 @@ import dev.rekindle.bbolt.BboltFile;
 import dev.rekindle.bbolt.Cursor;
 import dev.rekindle.bbolt.MetaPages;
 import dev.rekindle.bbolt.PageLayout;
+import dev.rekindle.bbolt.internal.LeafEntry;
 import dev.rekindle.localize.identity.MemberIdentity;
 import dev.rekindle.localize.identity.PeerUrl;
 import dev.rekindle.localize.materialize.EtcdSnapshots.EtcdSnapshot;

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rekindle.bbolt.Meta;
 import dev.rekindle.bbolt.PageLayout;
+import dev.rekindle.bbolt.internal.LeafEntry;
+import dev.rekindle.bbolt.internal.PageEncoder;
 import dev.rekindle.localize.proto.ProtoMessage;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -201,7 +203,7 @@ final class SyntheticDatabase {
         for (LeafEntry row : rows) {
             entries.put(row);
         }
-        return PageEncoder.inlineBucket(0, entries);
+        return PageEncoder.inlineBucket(0, entries.all());
     }
 
     private long tree(Collection<LeafEntry> entries) {

@@ -1,13 +1,13 @@
-package dev.rekindle.localize.materialize;
+package dev.rekindle.bbolt.internal;
 
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 
 /** One element of a leaf: a key with its value, or with a whole bucket. The segments are read-only and on the heap. */
-record LeafEntry(MemorySegment key, MemorySegment value, Kind kind) {
+public record LeafEntry(MemorySegment key, MemorySegment value, Kind kind) {
 
     /** The type of the value. */
-    enum Kind {
+    public enum Kind {
         VALUE("a plain value"),
         BUCKET("a bucket");
 
@@ -23,20 +23,20 @@ record LeafEntry(MemorySegment key, MemorySegment value, Kind kind) {
         }
     }
 
-    static LeafEntry value(MemorySegment key, byte[] value) {
+    public static LeafEntry value(MemorySegment key, byte[] value) {
         return new LeafEntry(key, MemorySegment.ofArray(value).asReadOnly(), Kind.VALUE);
     }
 
-    static LeafEntry bucket(String name, MemorySegment value) {
+    public static LeafEntry bucket(String name, MemorySegment value) {
         return new LeafEntry(name(name), value, Kind.BUCKET);
     }
 
     /** Converts a bucket or row name to a key. */
-    static MemorySegment name(String name) {
+    public static MemorySegment name(String name) {
         return MemorySegment.ofArray(name.getBytes(StandardCharsets.US_ASCII)).asReadOnly();
     }
 
-    long size() {
+    public long size() {
         return key.byteSize() + value.byteSize();
     }
 }

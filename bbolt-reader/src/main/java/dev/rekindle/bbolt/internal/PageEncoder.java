@@ -1,4 +1,4 @@
-package dev.rekindle.localize.materialize;
+package dev.rekindle.bbolt.internal;
 
 import static dev.rekindle.bbolt.PageLayout.BRANCH_CHILD;
 import static dev.rekindle.bbolt.PageLayout.BRANCH_KEY_SIZE;
@@ -25,36 +25,33 @@ import java.util.List;
  * Writes pages as bbolt lays them out: header, element table, then keys and values in the order of the elements without a gap. A page that
  * needs more than one page's bytes overflows into the next ones; bbolt splits such a page the first time it writes there.
  */
-final class PageEncoder {
+public final class PageEncoder {
     /** bbolt refuses to write a page with this many elements (node.go, {@code write}). */
-    static final int MAX_ELEMENTS = 0xFFFF;
+    public static final int MAX_ELEMENTS = 0xFFFF;
 
     private PageEncoder() {}
 
     /** Builds a leaf page, padded to a multiple of the page size. */
-    static MemorySegment leaf(long id, int pageSize, Collection<LeafEntry> entries) {
-        long size = PageLayout.PAGE_HEADER;
-        for (LeafEntry entry : entries) {
-            size += PageLayout.LEAF_ELEMENT + entry.size();
-        }
+    public static MemorySegment leaf(long id, int pageSize, Collection<LeafEntry> entries) {
+        long size = leafSize(entries);
         MemorySegment page = allocate(id, PageLayout.FLAG_LEAF, entries.size(), roundUp(size, pageSize), pageSize);
         fillLeaf(page, entries);
         return page;
     }
 
     /** Builds the value of an inline bucket: its header, and a leaf without page number or padding. */
-    static MemorySegment inlineBucket(long sequence, BucketEntries entries) {
-        MemorySegment value = zeros(Math.addExact(PageLayout.BUCKET_HEADER, entries.imageSize()));
+    public static MemorySegment inlineBucket(long sequence, Collection<LeafEntry> entries) {
+        MemorySegment value = zeros(Math.addExact(PageLayout.BUCKET_HEADER, leafSize(entries)));
         value.set(U64, PageLayout.BUCKET_SEQUENCE, sequence);
         MemorySegment page = value.asSlice(PageLayout.BUCKET_HEADER);
         page.set(U16, PAGE_FLAGS, (short) PageLayout.FLAG_LEAF);
-        page.set(U16, PAGE_COUNT, (short) entries.all().size());
-        fillLeaf(page, entries.all());
+        page.set(U16, PAGE_COUNT, (short) entries.size());
+        fillLeaf(page, entries);
         return value.asReadOnly();
     }
 
     /** Builds the value of a bucket with the given root page. */
-    static MemorySegment treeBucket(long root, long sequence) {
+    public static MemorySegment treeBucket(long root, long sequence) {
         MemorySegment value = zeros(PageLayout.BUCKET_HEADER);
         value.set(U64, PageLayout.BUCKET_ROOT, root);
         value.set(U64, PageLayout.BUCKET_SEQUENCE, sequence);
@@ -62,7 +59,7 @@ final class PageEncoder {
     }
 
     /** Builds a branch page, padded to a multiple of the page size. */
-    static MemorySegment branch(long id, int pageSize, List<Child> children) {
+    public static MemorySegment branch(long id, int pageSize, List<Child> children) {
         long size = PageLayout.PAGE_HEADER;
         for (Child child : children) {
             size += PageLayout.BRANCH_ELEMENT + child.key().byteSize();
@@ -81,7 +78,7 @@ final class PageEncoder {
     }
 
     /** Builds a meta page. The transaction determines the page number, as in bbolt's {@code Meta.Write}. */
-    static MemorySegment meta(Meta meta) {
+    public static MemorySegment meta(Meta meta) {
         MemorySegment page = allocate(
                 Math.floorMod(meta.transaction(), 2L), PageLayout.FLAG_META, 0, meta.pageSize(), meta.pageSize());
         page.set(U32, PageLayout.META_MAGIC, PageLayout.MAGIC);
@@ -94,6 +91,14 @@ final class PageEncoder {
         page.set(U64, PageLayout.META_TRANSACTION, meta.transaction());
         page.set(U64, PageLayout.META_CHECKSUM, PageLayout.metaChecksum(page, 0));
         return page;
+    }
+
+    private static long leafSize(Collection<LeafEntry> entries) {
+        long size = PageLayout.PAGE_HEADER;
+        for (LeafEntry entry : entries) {
+            size += PageLayout.LEAF_ELEMENT + entry.size();
+        }
+        return size;
     }
 
     private static void fillLeaf(MemorySegment page, Collection<LeafEntry> entries) {
@@ -139,5 +144,5 @@ final class PageEncoder {
      *
      * @param key not greater than the smallest key below the child
      */
-    record Child(MemorySegment key, long page) {}
+    public record Child(MemorySegment key, long page) {}
 }
