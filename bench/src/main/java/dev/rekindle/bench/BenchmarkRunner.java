@@ -74,7 +74,11 @@ final class BenchmarkRunner {
 
     /** Records the time until an event in a process that keeps running. */
     void record(Step step, double seconds) {
-        add(step, Map.of(Metric.SECONDS, seconds), Map.of());
+        record(step, Map.of(Metric.SECONDS, seconds));
+    }
+
+    void record(Step step, Map<Metric, Double> metrics) {
+        add(step, metrics, Map.of());
     }
 
     /** Adds a value that was observed beside the last process. */

@@ -27,6 +27,12 @@ public final class Compare implements Callable<Integer> {
     @Option(names = "--rounds", required = true)
     private int rounds;
 
+    @Option(names = "--changes", required = true)
+    private int changes;
+
+    @Option(names = "--seconds", required = true)
+    private int seconds;
+
     @Option(names = "--snapshot", required = true)
     private Path snapshot = Path.of("");
 
@@ -153,6 +159,8 @@ public final class Compare implements Callable<Integer> {
             case COLD -> limits.cold(snapshot);
             case REAL_SMALL -> new RealDataBenchmark(runner, programs, workspace).run(rounds, 2_000);
             case REAL_LARGE -> new RealDataBenchmark(runner, programs, workspace).run(rounds, 16_000);
+            case REPLAY -> new ReplayBenchmark(runner, programs, workspace, snapshot).run(changes);
+            case RECORDER -> new RecorderBenchmark(runner, programs, workspace, seconds).run(Math.min(rounds, 3));
             case LARGE_VERIFY -> new VerifyBenchmark(runner, programs, large).run(1);
             case LARGE_RESTORE ->
                 new RestoreBenchmark(runner, programs, workspace, backups, large)

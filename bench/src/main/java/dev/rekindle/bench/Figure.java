@@ -53,6 +53,11 @@ record Figure(String title, Part part, String format, Function<Results, Optional
                 Optional.empty());
     }
 
+    static Figure max(String title, Part part, String format, Metric metric, Step step) {
+        return new Figure(
+                title, part, format, results -> results.series(metric, step).max(), Optional.empty());
+    }
+
     static Figure longestPut(Step step) {
         return new Figure(
                 "longest put during " + step.title(),

@@ -1,6 +1,7 @@
 package dev.rekindle.bench;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The figures of the full report, with their goals. */
@@ -129,7 +130,44 @@ final class Figures {
             Figure.timeRatio("cold restore / `etcdutl`", Part.COLD, Step.RESTORE_FILE, Step.ETCDUTL_RESTORE),
             Figure.timeRatio("cold status / `etcdutl`", Part.COLD, Step.STATUS, Step.ETCDUTL_STATUS));
 
+    static final List<Figure> CONTINUOUS = List.of(
+            Figure.max("puts per second", Part.RECORDER, "%.0f", Metric.PUTS_PER_SECOND, Step.PUTS_RECORDED),
+            Figure.max(
+                            "… lost when etcd and the recorder are killed",
+                            Part.RECORDER,
+                            "%.1f s",
+                            Metric.LOST_SECONDS,
+                            Step.PUTS_RECORDED)
+                    .withGoal("lost", 10),
+            Figure.ratio(
+                            "… 99th-percentile latency, with the recorder / without",
+                            Part.RECORDER,
+                            Metric.P99_PUT_MILLIS,
+                            List.of(Step.PUTS_RECORDED),
+                            List.of(Step.PUTS))
+                    .withGoal("recorder-latency", 1.1),
+            Figure.max("changes of 500 bytes, uncompressed", Part.REPLAY, "%,.0f", Metric.CHANGES, Step.BUILD),
+            Figure.max("… building their snapshot", Part.REPLAY, "%.1f s", Metric.SECONDS, Step.BUILD),
+            Figure.max("… peak memory", Part.REPLAY, "%.0f MiB", Metric.PEAK_MIB, Step.BUILD)
+                    .withGoal("build-memory", 512),
+            new Figure(
+                            "… building / replay through etcd without fsync, extrapolated from a sample",
+                            Part.REPLAY,
+                            "%.3f",
+                            results -> perChange(results, Step.BUILD)
+                                    .combine(perChange(results, Step.LIVE_REPLAY), (a, b) -> a / b)
+                                    .median(),
+                            Optional.empty())
+                    .withGoal("build-live", 0.1),
+            Figure.timeRatio("ten times the changes, relative time", Part.REPLAY, Step.BUILD_TENFOLD, Step.BUILD)
+                    .withGoal("build-tenfold", 11),
+            Figure.max("… peak memory", Part.REPLAY, "%.0f MiB", Metric.PEAK_MIB, Step.BUILD_TENFOLD));
+
     private Figures() {}
+
+    private static Series perChange(Results results, Step step) {
+        return results.series(Metric.SECONDS, step).combine(results.series(Metric.CHANGES, step), (a, b) -> a / b);
+    }
 
     private static Figure firstWrite(String title, Step restore, Step... download) {
         List<Step> stock = Stream.concat(Stream.of(download), Stream.of(Step.ETCDUTL_RESTORE, Step.ETCDUTL_FIRST_WRITE))

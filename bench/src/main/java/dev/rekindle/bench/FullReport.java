@@ -30,6 +30,7 @@ record FullReport(Map<Part, Results> results, Properties reasons) {
                 + results.values().stream().map(Results::machine).distinct().collect(Collectors.joining("; ")) + ".\n"
                 + section("Restore and backup", bothSizes(Figures.MAIN, ", one pair"))
                 + section("Writes during a backup", writes())
+                + section("Continuous backup", table(Figures.CONTINUOUS))
                 + section("Start", table(Figures.START))
                 + section("Under limits", table(Figures.LIMITS))
                 + section("Missed goals", misses())
@@ -92,7 +93,7 @@ record FullReport(Map<Part, Results> results, Properties reasons) {
     }
 
     private String misses() {
-        return join(Stream.of(Figures.MAIN, Figures.WRITES, Figures.START, Figures.LIMITS)
+        return join(Stream.of(Figures.MAIN, Figures.WRITES, Figures.CONTINUOUS, Figures.START, Figures.LIMITS)
                 .flatMap(List::stream)
                 .filter(this::isMissed)
                 .map(figure -> {

@@ -1,5 +1,8 @@
 package dev.rekindle.bench;
 
+import dev.rekindle.backup.etcd.ConnectionOptions;
+import dev.rekindle.backup.etcd.Endpoint;
+import dev.rekindle.backup.etcd.EtcdConnection;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
@@ -22,13 +25,18 @@ record LiveEtcd(Process process, double secondsToFirstWrite) implements AutoClos
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /** Starts etcd and waits until it accepts a write. */
-    static LiveEtcd start(Path binaries, Path data) throws IOException, InterruptedException {
+    static LiveEtcd start(Path binaries, Path data, Object... flags) throws IOException, InterruptedException {
         Path log = data.resolveSibling("etcd.log");
         long start = System.nanoTime();
-        Process process =
-                command(binaries, data, ENDPOINT, "http://127.0.0.1:12380").start(log);
+        Process process = command(binaries, data, ENDPOINT, "http://127.0.0.1:12380")
+                .wrap(Invocation.of(flags))
+                .start(log);
         awaitWrite(process, ENDPOINT, log);
         return new LiveEtcd(process, (System.nanoTime() - start) / 1e9);
+    }
+
+    static EtcdConnection connect() throws IOException {
+        return EtcdConnection.open(Endpoint.ofUrl(ENDPOINT).orElseThrow(), ConnectionOptions.DEFAULTS);
     }
 
     static Invocation command(Path binaries, Path data, String clientUrl, String peerUrl) {

@@ -15,5 +15,11 @@ enum Metric {
     CACHED_PERCENT,
     /** The longest time that a put to etcd took meanwhile. */
     LONGEST_PUT_MILLIS,
+    /** The 99th percentile of the puts. */
+    P99_PUT_MILLIS,
+    PUTS_PER_SECOND,
+    /** How long before a crash the first lost write was acknowledged. */
+    LOST_SECONDS,
+    CHANGES,
     SNAPSHOT_GB
 }

@@ -15,6 +15,8 @@ enum Part {
     COLD,
     REAL_SMALL,
     REAL_LARGE,
+    REPLAY,
+    RECORDER,
     LARGE_VERIFY,
     LARGE_RESTORE,
     LARGE_BACKUP,

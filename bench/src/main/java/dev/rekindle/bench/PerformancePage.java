@@ -72,7 +72,7 @@ record PerformancePage(Map<Part, Results> results) {
         - A virtual machine's speed can differ twofold between runs. Compare seconds only within a cell.
 
         [bench](../bench/README.md) has the options and all results. The controller's figures are in [its README](../controller/README.md#load).
-        """.formatted(realData(), table(MAIN), table(WRITES), start());
+        """.formatted(realData(), table(MAIN), table(WRITES) + continuous(), start());
     }
 
     private static Comparison fromS3(String title, Step restore) {
@@ -108,12 +108,22 @@ record PerformancePage(Map<Part, Results> results) {
         return measured(part).flatMap(row::format).orElse("not measured");
     }
 
-    private String start() {
-        return machines(Stream.of(Part.START)) + "| figure | time |\n|---|--:|\n"
-                + Figures.START.stream().map(this::startRow).collect(joining());
+    private String continuous() {
+        String machines = machines(Stream.of(Part.RECORDER, Part.REPLAY));
+        return machines.isEmpty()
+                ? ""
+                : "\n## Continuous backup\n\n" + machines
+                        + "| figure, with a base of %s for the changes | measured |\n|---|--:|\n"
+                                .formatted(sizes(List.of(Part.REPLAY)))
+                        + Figures.CONTINUOUS.stream().map(this::figureRow).collect(joining());
     }
 
-    private String startRow(Figure figure) {
+    private String start() {
+        return machines(Stream.of(Part.START)) + "| figure | time |\n|---|--:|\n"
+                + Figures.START.stream().map(this::figureRow).collect(joining());
+    }
+
+    private String figureRow(Figure figure) {
         Optional<String> time = measured(figure.part()).flatMap(figure.value()).map(figure::print);
         return "| %s | %s |\n".formatted(figure.title(), time.orElse("not measured"));
     }

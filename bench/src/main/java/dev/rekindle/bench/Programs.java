@@ -29,6 +29,10 @@ record Programs(Path rekindle, Path etcd, Path s3cp) {
         return Invocation.of(s3cp, "put", file, server.endpoint(), S3Server.BUCKET, key);
     }
 
+    Invocation build(Path backups, Path file) {
+        return Invocation.of(rekindle, "snapshot", "build", "--latest", backups.toUri(), "--at", "end", file);
+    }
+
     Invocation backUp(String url) {
         return Invocation.of(
                 rekindle, "backup", "--endpoints", LiveEtcd.ENDPOINT, "--to", url, "--command-timeout", "10m");

@@ -34,6 +34,11 @@ enum Step {
     SLOW_DISK_BEFORE("`rekindle snapshot restore`, slow disk, earlier build"),
     CONFINED("`rekindle snapshot restore`, 512 MiB"),
     CONFINED_BEFORE("`rekindle snapshot restore`, 512 MiB, earlier build"),
+    BUILD("building a snapshot from a log"),
+    BUILD_TENFOLD("building a snapshot from ten times the changes"),
+    LIVE_REPLAY("a sample of the changes through `etcd` without fsync"),
+    PUTS("puts without the recorder"),
+    PUTS_RECORDED("puts with `rekindle keep --continuous`"),
     ETCDUTL_CONFINED("`etcdutl snapshot restore`, 512 MiB");
 
     private final String title;

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PerformancePageTest {
-    private static final int MAX_WORDS = 700;
+    private static final int MAX_WORDS = 850;
 
     @Test
     void publishedPageMatchesStoredResults() throws IOException {

@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.ReadableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -51,6 +52,8 @@ public final class SnapshotBuilder {
 
     /** The largest quota that etcd recommends, which limits what changes can add. */
     private static final long MAX_GROWTH_BYTES = 8L << 30;
+
+    private static final long MAX_GARBAGE_BYTES = 160 << 20;
 
     private SnapshotBuilder() {}
 
@@ -148,25 +151,61 @@ public final class SnapshotBuilder {
     private static void download(ChangeLog log, ReplayPlan plan, Path file) throws IOException {
         Optional<DataKey> key = KeyCheck.dataKey(plan.manifest(), log.keys());
         StoredObject object = plan.base().object().orElseThrow();
-        ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
-        try (Decoding in = Decoding.open(
-                        log.store().read(object.key(), object.version(), ByteRange.ALL), plan.manifest(), key);
+        try (ReadableByteChannel stored = log.store().read(object.key(), object.version(), ByteRange.ALL);
                 FileChannel out = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            while (in.read(buffer.clear()) >= 0) {
-                BulkLoader.write(out, buffer.flip());
+            Stage write = (bytes, _) -> BulkLoader.write(out, bytes);
+            if (plan.manifest().encoding().isPresent()) {
+                try (Decoding decoded = Decoding.open(stored, plan.manifest(), key)) {
+                    transfer(decoded, Map.of("replay-write", write));
+                }
+                return;
             }
+            // Decoding would hash the same bytes twice, in one thread.
+            var digest = new Sha256();
+            transfer(stored, Map.of("replay-write", write, "replay-digest", (bytes, _) -> digest.update(bytes)));
+            if (!digest.hex().equals(plan.manifest().object().sha256())) {
+                throw new LogException(
+                        LogException.Reason.DAMAGED,
+                        object.key()
+                                + " does not have the SHA-256 of its manifest; restore a time before it, or after the next full backup");
+            }
+        }
+    }
+
+    private static void transfer(ReadableByteChannel in, Map<String, Stage> stages) throws IOException {
+        try (var pipeline = new Pipeline(stages, 16, () -> AlignedBuffers.allocate(BUFFER_BYTES))) {
+            while (in.read(pipeline.next()) >= 0) {
+                if (!pipeline.next().hasRemaining()) {
+                    pipeline.submit();
+                }
+            }
+            pipeline.submit();
+            pipeline.finish();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while building the snapshot");
         }
     }
 
     private static void read(ChangeLog log, ReplayPlan plan, ChangeSource.Visitor visitor) throws IOException {
         try (SegmentReader reader = log.read(plan.segments())) {
+            long inUse = 0;
             for (boolean more = true; more && reader.hasNext(); ) {
+                // Segments outlive the young generation, and Serial GC collects the old one only at the heap's limit.
+                if (usedHeap() > inUse + MAX_GARBAGE_BYTES) {
+                    System.gc();
+                    inUse = usedHeap();
+                }
                 Segment segment = reader.next();
                 SegmentHeader header = segment.header();
                 more = visitor.visit(new ChangeSource.Batch(
                         segment.revisions(), header.leases(), header.checkpoints(), header.end()));
             }
         }
+    }
+
+    private static long usedHeap() {
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 
     private static ReplayResult replay(
@@ -223,16 +262,7 @@ public final class SnapshotBuilder {
                 (bytes, _) -> scanner.updateDigest(bytes),
                 "replay-pages",
                 (bytes, _) -> scanner.updatePages(bytes));
-        file.position(0);
-        try (var pipeline = new Pipeline(stages, 16, () -> AlignedBuffers.allocate(BUFFER_BYTES))) {
-            while (file.read(pipeline.next()) >= 0) {
-                pipeline.submit();
-            }
-            pipeline.finish();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while verifying the built snapshot");
-        }
+        transfer(file.position(0), stages);
         ByteBuffer trailer = ByteBuffer.wrap(HexFormat.of().parseHex(digest.hex()));
         scanner.update(trailer.duplicate());
         BulkLoader.write(file, trailer);
