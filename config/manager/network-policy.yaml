@@ -37,7 +37,7 @@ spec:
   - ports:
     - protocol: TCP
 ---
-# Backup Jobs have the controller's egress, and no ingress.
+# Jobs of backups and restores have the controller's egress, and no ingress.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -116,7 +116,7 @@ spec:
     expression: >-
       [variables.target.?tls.?secret.?name, variables.target.?auth.?secret.?name].filter(n, n.hasValue()).map(n, n.value())
   - name: sourceNamespace
-    expression: variables.source.?latest.?namespace.orValue(request.namespace)
+    expression: variables.source.?latest.?namespace.orValue(variables.source.?pointInTime.?namespace.orValue(request.namespace))
   # A key can belong to any namespace, so it needs a right on the destination. The latest backup can be any of its namespace.
   - name: mayRead
     expression: >-
@@ -170,6 +170,11 @@ spec:
       !variables.target.?etcdCluster.?memberPod.hasValue() || authorizer.group('').resource('pods').namespace(request.namespace).check('create').allowed()
     messageExpression: >-
       'etcd-operator does not create the pods of this etcd again: ' + request.userInfo.username + ' needs the verb create on pods in namespace ' + request.namespace
+    reason: Forbidden
+  # The controller tells by this rule that the policy knows pointInTime.namespace, and refuses that field without it.
+  - expression: "!has(variables.source.pointInTime) || variables.mayRead"
+    messageExpression: >-
+      'whoever restores a point in time can read it: ' + request.userInfo.username + ' needs the verb restore on ' + variables.read
     reason: Forbidden
   - expression: variables.mayRead
     messageExpression: >-

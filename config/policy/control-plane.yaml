@@ -83,6 +83,11 @@ spec:
       the API server stops while its etcd is restored, so no EtcdRestore can do it. As root on one control-plane node, run: rekindle node restore --latest;
       it prints the command for the others. To get the commands filled in, run: kubectl rekindle restore --into control-plane
     reason: Forbidden
+  - expression: dyn(object.spec.source).?pointInTime[?'namespace'].orValue('') != 'rekindle-nodes'
+    message: >-
+      the control plane's changes hold every Secret of the cluster, and are restored into no other etcd. To restore the control plane, run:
+      kubectl rekindle restore --into control-plane
+    reason: Forbidden
   - expression: >-
       request.namespace != 'rekindle-nodes' && dyn(object.spec.source).?latest[?'namespace'].orValue('') != 'rekindle-nodes'
       && !object.spec.source.?object.?key.orValue('').matches('(^|/)control_plane/[^/]+/[^/]+[.]enc$')

@@ -21,7 +21,7 @@ rules:
 - apiGroups: [apps]
   resources: [deployments]
   verbs: [create, patch]
-# To run backups with execution: Job, and to count those of each namespace.
+# To run backups with execution: Job, to build the snapshot of a point in time, and to count the Jobs of each namespace.
 - apiGroups: [batch]
   resources: [jobs]
   verbs: [get, list, create, delete]

@@ -19,6 +19,7 @@ import dev.rekindle.controller.restore.RestoreModule.DownloadTickets;
 import dev.rekindle.controller.restore.guard.GuardReconciler;
 import dev.rekindle.controller.restore.preflight.Preflight;
 import dev.rekindle.controller.restore.preflight.RunningEtcdProbe;
+import dev.rekindle.controller.restore.replay.ReplayJobs;
 import dev.rekindle.controller.restore.source.SnapshotSources;
 import dev.rekindle.controller.restore.state.MemberConnector.PodIpConnector;
 import dev.rekindle.controller.restore.target.Targets;
@@ -186,6 +187,7 @@ public final class Controller implements AutoCloseable {
                 client,
                 settings.localize(),
                 preflight::run,
+                new ReplayJobs(client, settings.install(), destinations, clock.withZone(ZoneOffset.UTC)),
                 new DownloadTickets(sources, targets::observe, living),
                 members,
                 clock.withZone(ZoneOffset.UTC));

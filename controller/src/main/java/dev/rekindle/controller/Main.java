@@ -6,6 +6,8 @@ import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.node.AgentSettings;
 import dev.rekindle.controller.node.NodeAgent;
+import dev.rekindle.controller.restore.replay.ReplayProcess;
+import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.volume.VolumeServerProcess;
 import dev.rekindle.objectstore.remote.StoreServer;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -25,8 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The entry point of the controller image. It runs the operator (no argument), a volume server ({@code keep-volume},
- * {@link VolumeServerProcess}), a node's agent ({@code node-agent}, {@link NodeAgent})
- * or a backup Job ({@code take-backup}, {@link BackupProcess}).
+ * {@link VolumeServerProcess}), a node's agent ({@code node-agent}, {@link NodeAgent}),
+ * a backup's Job ({@code take-backup}, {@link BackupProcess}) or a restore's ({@code build-snapshot}, {@link ReplayProcess}).
  *
  * <p>It exits with 40 for invalid settings, and with 10 if it cannot start or if the operator must restart because the
  * clock was set back. A signal stops it within 20 s.
@@ -52,10 +54,11 @@ public final class Main {
                 case VolumeServerProcess.ARGUMENT -> serveVolume();
                 case NodeAgent.ARGUMENT -> runNodeAgent(System.getenv());
                 case BackupProcess.ARGUMENT -> takeBackup(System.getenv());
+                case ReplayProcess.ARGUMENT -> buildSnapshot(System.getenv());
                 default ->
-                    throw new IllegalArgumentException(
-                            "expected no argument, " + NodeAgent.ARGUMENT + ", " + VolumeServerProcess.ARGUMENT + " or "
-                                    + BackupProcess.ARGUMENT + ", not '" + command + "'");
+                    throw new IllegalArgumentException("expected no argument, " + ReplayProcess.ARGUMENT + ", "
+                            + NodeAgent.ARGUMENT + ", " + VolumeServerProcess.ARGUMENT + " or " + BackupProcess.ARGUMENT
+                            + ", not '" + command + "'");
             }
         } catch (IllegalArgumentException e) {
             LOG.error("invalid settings: {}", e.getMessage());
@@ -102,6 +105,17 @@ public final class Main {
             ended.countDown();
         }));
         return ended;
+    }
+
+    private static void buildSnapshot(Map<String, String> environment) {
+        Settings settings = Settings.from(environment);
+        try (KubernetesClient client = ApiClients.of(new ConfigBuilder().build())) {
+            new ReplayProcess(client, settings.install(), environment)
+                    .run(settings.backups().version());
+        } catch (ProblemException e) {
+            LOG.error("{}", e.userMessage());
+            System.exit(EXIT_RESTART);
+        }
     }
 
     private static void takeBackup(Map<String, String> environment) throws InterruptedException {

@@ -99,7 +99,8 @@ class AdmissionPoliciesIT {
 
     @Test
     void policiesThatTheControllerMayNotListCountAsMissing(KubernetesApi api) {
-        assertThatThrownBy(() -> AdmissionPolicies.requireForRestoreByKey(installation.as(api.user("without-rights"))))
+        assertThatThrownBy(() -> AdmissionPolicies.requireAccessChecked(
+                        installation.as(api.user("without-rights")), "source.object"))
                 .hasMessageContaining("-k config/rbac");
     }
 

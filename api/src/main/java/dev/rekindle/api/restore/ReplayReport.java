@@ -41,4 +41,9 @@ public record ReplayReport(
 
         @JsonPropertyDescription(
                 "Number of leases whose time to live was not recorded, and is 60 seconds now. Example: 2.")
-        @Min(0) @Nullable Long estimatedLeases) {}
+        @Min(0) @Nullable Long estimatedLeases,
+
+        @JsonPropertyDescription(
+                "When the Job and the built snapshot were deleted, after the restore ended. Example: 2026-11-27T03:16:00Z.")
+        @Timestamp
+        @Nullable Instant cleanupTime) {}

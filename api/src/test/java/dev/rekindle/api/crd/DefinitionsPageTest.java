@@ -83,7 +83,10 @@ class DefinitionsPageTest {
         assertThat(fields())
                 .filteredOn(field -> field.name().matches("namespace|.*Namespace"))
                 .extracting(Field::path)
-                .containsExactly("EtcdRestore.spec.pause[].namespace", "EtcdRestore.spec.source.latest.namespace");
+                .containsExactly(
+                        "EtcdRestore.spec.pause[].namespace",
+                        "EtcdRestore.spec.source.latest.namespace",
+                        "EtcdRestore.spec.source.pointInTime.namespace");
     }
 
     @Test

@@ -99,14 +99,14 @@ public final class AdmissionPolicies {
         return compare(installed);
     }
 
-    /** Without these two policies anybody who may restore could name the key of another team's snapshot. */
-    public static void requireForRestoreByKey(KubernetesClient client) throws ProblemException {
+    /** Without these two policies anybody who may restore could name another team's snapshots in this field. */
+    public static void requireAccessChecked(KubernetesClient client, String field) throws ProblemException {
         Optional<String> defects = describe(read(client).stream()
                 .filter(state -> Set.of("restore-access", "controller-only").contains(state.name()))
                 .toList());
         if (defects.isPresent()) {
             throw new ProblemException(
-                    Reason.POLICY_MISSING, "access to source.object was not checked: " + defects.get());
+                    Reason.POLICY_MISSING, "access to " + field + " was not checked: " + defects.get());
         }
     }
 

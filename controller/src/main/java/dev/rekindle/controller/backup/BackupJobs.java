@@ -1,30 +1,20 @@
 package dev.rekindle.controller.backup;
 
-import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.BackupAttempt;
 import dev.rekindle.api.backup.EtcdBackup;
-import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.JobSettings;
-import dev.rekindle.controller.backup.BackupJob.JobFailure;
 import dev.rekindle.controller.backup.BackupStatuses.BackupId;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.NamespaceLimit;
-import dev.rekindle.controller.kube.PagedList;
-import dev.rekindle.controller.kube.PodStartProblem;
 import dev.rekindle.controller.status.ProblemException;
-import dev.rekindle.controller.status.Problems.ApiRejection;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.ScalableResource;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,9 +29,6 @@ final class BackupJobs {
     private static final Duration LONG_REQUEUE = Duration.ofSeconds(15);
     private static final Duration LOST_NODE_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration STARTUP_PERIOD = Duration.ofMinutes(2);
-
-    /** Jobs run in the install namespace, so the quota of the backup's namespace does not limit them. */
-    private static final int MAX_PER_NAMESPACE = 8;
 
     /** One thread at a time counts and creates the Jobs of a namespace. */
     private final NamespaceLimit counting = new NamespaceLimit(1);
@@ -63,33 +50,28 @@ final class BackupJobs {
         if (busy.isPresent()) {
             return busy.get();
         }
-        BackupJob desired = job(live, AttemptHistory.lastNumber(live) + 1);
+        WorkerJob desired = job(live, AttemptHistory.lastNumber(live) + 1);
         try {
-            Job job = resource(desired).get();
+            Job job = desired.resource(client).get();
             if (job == null) {
                 return counting.tryRun(live, () -> createWithinLimit(live, desired))
                         .orElse(LOCK_RETRY);
             }
-            if (hasCondition(job, "Complete")) {
+            if (WorkerJob.hasCondition(job, "Complete")) {
                 LOG.atWarn()
                         .addKeyValue("backup", id)
                         .log(
                                 "Job {} found nothing to do: another attempt was running, or the clock of its node differs from the controller's",
                                 desired.name());
-                resource(desired)
+                desired.resource(client)
                         .withPropagationPolicy(DeletionPropagation.BACKGROUND)
                         .delete();
                 return LONG_REQUEUE;
             }
-            if (hasCondition(job, "Failed")) {
-                throw problem(desired, job, "failed before its attempt started");
+            if (WorkerJob.hasCondition(job, "Failed")) {
+                throw desired.failure(client, job, destination(live), "failed before its attempt started");
             }
-            reportWaiting(
-                    live,
-                    "Job " + install.namespace() + "/" + desired.name() + " is starting"
-                            + podProblem(desired)
-                                    .map(podProblem -> ": " + podProblem)
-                                    .orElse(""));
+            reportWaiting(live, desired.text() + " is starting" + desired.podProblem(client));
             return isNew(job) ? SHORT_REQUEUE : LONG_REQUEUE;
         } catch (ProblemException problem) {
             LOG.atWarn().addKeyValue("backup", id).log("{}", problem.userMessage());
@@ -100,10 +82,10 @@ final class BackupJobs {
 
     /** Checks the Job of a silent attempt. Returns the requeue delay, or empty if the attempt is lost. */
     private Optional<Duration> checkOpenAttempt(EtcdBackup live, BackupAttempt open) {
-        BackupJob started = job(live, open.number());
-        Job job = resource(started).get();
-        if (job != null && hasCondition(job, "Failed")) {
-            ProblemException problem = problem(started, job, "failed during its attempt");
+        WorkerJob started = job(live, open.number());
+        Job job = started.resource(client).get();
+        if (job != null && WorkerJob.hasCondition(job, "Failed")) {
+            ProblemException problem = started.failure(client, job, destination(live), "failed during its attempt");
             LOG.atWarn().addKeyValue("backup", BackupId.of(live)).log("{}", problem.userMessage());
             services.statuses()
                     .write(
@@ -114,7 +96,7 @@ final class BackupJobs {
             return Optional.of(SHORT_REQUEUE);
         }
         return Optional.of(LONG_REQUEUE)
-                .filter(_ -> job != null && !hasCondition(job, "Complete") && isRecent(live, open));
+                .filter(_ -> job != null && !WorkerJob.hasCondition(job, "Complete") && isRecent(live, open));
     }
 
     /**
@@ -127,16 +109,11 @@ final class BackupJobs {
                 .isBefore(services.now());
     }
 
-    private static boolean hasCondition(Job job, String condition) {
-        return job.getStatus() != null
-                && Optional.ofNullable(job.getStatus().getConditions()).orElse(List.of()).stream()
-                        .anyMatch(one -> condition.equals(one.getType()) && "True".equals(one.getStatus()));
-    }
-
     /** Deletes a Job that has not started its attempt. A running one stops by itself when it sees the deletion. */
     void end(EtcdBackup live) {
         try {
-            resource(job(live, AttemptHistory.lastNumber(live) + 1))
+            job(live, AttemptHistory.lastNumber(live) + 1)
+                    .resource(client)
                     .withPropagationPolicy(DeletionPropagation.BACKGROUND)
                     .delete();
         } catch (KubernetesClientException e) {
@@ -146,19 +123,12 @@ final class BackupJobs {
         }
     }
 
-    private BackupJob job(EtcdBackup live, int attempt) {
-        return new BackupJob(live, attempt, install, install.pods().environment());
+    private WorkerJob job(EtcdBackup live, int attempt) {
+        return new WorkerJob("backup", live, attempt, install);
     }
 
-    private Duration createWithinLimit(EtcdBackup live, BackupJob desired) throws ProblemException {
-        long active = PagedList.of(client.batch()
-                        .v1()
-                        .jobs()
-                        .inNamespace(install.namespace())
-                        .withLabel(BackupJob.NAMESPACE_LABEL, live.getMetadata().getNamespace()))
-                .filter(job -> !hasCondition(job, "Complete") && !hasCondition(job, "Failed"))
-                .count();
-        if (active < MAX_PER_NAMESPACE) {
+    private Duration createWithinLimit(EtcdBackup live, WorkerJob desired) throws ProblemException {
+        if (desired.isWithinLimit(client)) {
             create(live, desired);
             return SHORT_REQUEUE;
         }
@@ -166,43 +136,24 @@ final class BackupJobs {
                 .write(
                         BackupId.of(live),
                         now -> isStillNext(now, desired)
-                                ? services.transitions(now).queuedBehindJobs(MAX_PER_NAMESPACE)
+                                ? services.transitions(now).queuedBehindJobs(WorkerJob.MAX_PER_NAMESPACE)
                                 : now);
         return LONG_REQUEUE;
     }
 
     /** Creates the Job and starts the timeout, since the pod may never run. */
-    private void create(EtcdBackup live, BackupJob desired) throws ProblemException {
+    private void create(EtcdBackup live, WorkerJob desired) throws ProblemException {
         BackupId id = BackupId.of(live);
         String image = install.pods().requiredImage();
-        JobSettings settings = Optional.ofNullable(client.resources(EtcdBackupDestination.class)
-                        .withName(live.getSpec().destination().name())
-                        .get())
-                .flatMap(
-                        destination -> Optional.ofNullable(destination.getSpec().jobs()))
-                .orElse(JobSettings.USUAL);
-        EtcdBackup updated = reportWaiting(
-                        live, "Job " + install.namespace() + "/" + desired.name() + " is being created")
-                .orElse(live);
+        JobSettings settings = WorkerJob.settings(client, destination(live));
+        EtcdBackup updated =
+                reportWaiting(live, desired.text() + " is being created").orElse(live);
         Instant now = services.now();
         Duration left = Duration.between(
                 now, AttemptHistory.attemptDeadline(updated.getSpec(), BackupStatuses.of(updated), now));
-        try {
-            client.resource(desired.build(settings, image, left)).create();
-            LOG.atInfo().addKeyValue("backup", id).log("created Job {}", desired.name());
-        } catch (KubernetesClientException e) {
-            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-                return; // another controller was faster
-            }
-            if (!ApiRejection.needsUserAction(e)) {
-                throw e;
-            }
-            throw new ProblemException(
-                    Reason.JOB_FAILED,
-                    "the API server rejected Job " + install.namespace() + "/" + desired.name() + ": "
-                            + ApiRejection.message(e),
-                    e);
-        }
+        desired.create(
+                client, desired.build(settings, image, left, BackupProcess.ARGUMENT, BackupProcess.environment(id)));
+        LOG.atInfo().addKeyValue("backup", id).log("created Job {}", desired.name());
     }
 
     private Optional<EtcdBackup> reportWaiting(EtcdBackup live, String message) {
@@ -221,7 +172,7 @@ final class BackupJobs {
                 .retryingOrFailed(problem, services.intervals());
     }
 
-    private boolean isStillNext(EtcdBackup now, BackupJob desired) {
+    private boolean isStillNext(EtcdBackup now, WorkerJob desired) {
         return AttemptHistory.lastNumber(now) + 1 == desired.attempt()
                 && services.decide(now) instanceof BackupDecision.Attempt;
     }
@@ -231,33 +182,7 @@ final class BackupJobs {
                 .isAfter(services.now().minus(STARTUP_PERIOD));
     }
 
-    private ProblemException problem(BackupJob ours, Job job, String when) {
-        JobFailure end = JobFailure.of(
-                job,
-                pods(ours).findFirst(),
-                ours.backup().getSpec().destination().name());
-        return new ProblemException(
-                end.reason(), "Job " + install.namespace() + "/" + ours.name() + " " + when + ": " + end.message());
-    }
-
-    private Optional<String> podProblem(BackupJob desired) {
-        return pods(desired)
-                .flatMap(pod -> PodStartProblem.of(pod, BackupJob.CONTAINER).map(PodStartProblem::message).stream())
-                .findFirst();
-    }
-
-    private Stream<Pod> pods(BackupJob desired) {
-        return client
-                .pods()
-                .inNamespace(install.namespace())
-                .withLabels(desired.labels())
-                .withLabel("batch.kubernetes.io/job-name", desired.name())
-                .list()
-                .getItems()
-                .stream();
-    }
-
-    private ScalableResource<Job> resource(BackupJob desired) {
-        return client.batch().v1().jobs().inNamespace(install.namespace()).withName(desired.name());
+    private static String destination(EtcdBackup backup) {
+        return backup.getSpec().destination().name();
     }
 }

@@ -98,6 +98,11 @@ public final class OpenDestination implements AutoCloseable {
         return keys.verifier();
     }
 
+    /** Returns the keys that decrypt; empty if there are none. */
+    public List<PrivateKeys> privateKeys() {
+        return keys.privateKeys();
+    }
+
     /** Returns whether unsigned backups are rejected. */
     public boolean requiresSignatures() {
         return verifier()

@@ -6,13 +6,16 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.KeyDifference;
+import dev.rekindle.api.restore.PointInTime;
 import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoreSource;
 import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.controller.kube.UnknownEnumValues;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
+import dev.rekindle.controller.restore.replay.ReplayJobs;
 import dev.rekindle.controller.restore.source.ControlPlaneRefusal;
+import dev.rekindle.controller.restore.state.PreflightReportBuilder;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft.AftermathReports;
 import dev.rekindle.controller.restore.state.RestoreStatusStore;
@@ -22,25 +25,35 @@ import dev.rekindle.controller.status.StatusText;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the preflight until it passes, then pins snapshot, token and roles in one status write. The target is not
- * touched before that.
+ * touched before that. If a Job has to build the snapshot, the preflight runs before it and again on its result.
  */
 final class PreflightStep {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration JOB_INTERVAL = Duration.ofSeconds(1);
     private static final String TOKEN_ALPHABET = "abcdefghjkmnpqrstuvwxyz23456789";
     private static final int TOKEN_RANDOM_LENGTH = 12;
     private static final int MAX_TOKEN_NAME_LENGTH = 40;
 
     private final Function<EtcdRestore, PreflightResult> preflight;
+    private final ReplayJobs jobs;
     private final RestoreStatusStore statuses;
     private final Clock clock;
     private final SecureRandom random = new SecureRandom();
 
-    PreflightStep(Function<EtcdRestore, PreflightResult> preflight, RestoreStatusStore statuses, Clock clock) {
+    PreflightStep(
+            Function<EtcdRestore, PreflightResult> preflight,
+            ReplayJobs jobs,
+            RestoreStatusStore statuses,
+            Clock clock) {
+        this.jobs = jobs;
         this.preflight = preflight;
         this.statuses = statuses;
         this.clock = clock;
@@ -61,12 +74,18 @@ final class PreflightStep {
                     RestorePhase.FAILED,
                     Reason.DEADLINE_EXCEEDED,
                     "nothing was touched within " + restore.getSpec().timeout() + "; last status: " + draft.message());
+        } else if (ReplayJobs.isBuilding(restore)) {
+            jobs.follow(restore, draft);
         } else {
             runPreflight(restore, draft);
         }
-        EtcdRestoreStatus status = statuses.write(restore, draft).getStatus();
+        EtcdRestore written = statuses.write(restore, draft);
+        EtcdRestoreStatus status = written.getStatus();
         if (Boolean.TRUE.equals(status.terminal())) {
             return Optional.empty();
+        }
+        if (ReplayJobs.isBuilding(written)) {
+            return Optional.of(JOB_INTERVAL);
         }
         return Optional.of(status.token() == null ? RETRY_INTERVAL : Duration.ZERO);
     }
@@ -108,10 +127,16 @@ final class PreflightStep {
                 boolean dry = Boolean.TRUE.equals(restore.getSpec().dryRun());
                 draft.status().queuePosition(null);
                 draft.status().preflight(clear.report());
-                draft.pin(
-                        clear.snapshot().object(),
-                        clear.snapshot().snapshot(),
-                        dry ? null : newToken(Targets.reference(restore).name()));
+                draft.status().replay(clear.snapshot().replay().orElse(null));
+                if (clear.snapshot().needsBuild()) {
+                    // Retention keeps the object of a running restore.
+                    draft.status().object(clear.snapshot().object());
+                } else {
+                    draft.pin(
+                            clear.snapshot().object(),
+                            clear.snapshot().snapshot(),
+                            dry ? null : newToken(Targets.reference(restore).name()));
+                }
                 draft.status().aftermath(AftermathReports.chosen(clear.snapshot()));
                 if (dry) {
                     draft.finish(
@@ -123,6 +148,14 @@ final class PreflightStep {
                                             .map(KeyDifference::message)
                                             .map(keys -> "; " + keys)
                                             .orElse(""));
+                } else if (clear.snapshot().needsBuild()) {
+                    // The second preflight takes these over, and finds those about the target again.
+                    draft.status()
+                            .preflight(PreflightReportBuilder.builder(clear.report())
+                                    .warnings(List.of())
+                                    .build());
+                    clear.snapshot().warnings().reversed().forEach(draft::warn);
+                    draft.transition(RestorePhase.RESTORING, Reason.RUNNING, "preflight passed; building the snapshot");
                 } else {
                     draft.transition(
                             RestorePhase.RESTORING,
@@ -158,10 +191,20 @@ final class PreflightStep {
         if (source.object() != null) {
             return source.object().destination().name() + ": " + source.object().key();
         }
+        PointInTime point = source.pointInTime();
+        if (point != null) {
+            String moment = point.revision() != null
+                    ? "revision " + point.revision()
+                    : Objects.toString(point.time(), "the last change");
+            return moment + " of " + subject(point.schedule(), point.cluster(), point.namespace());
+        }
         RestoreSource.Latest latest = requireNonNull(source.latest());
-        return "the latest of "
-                + (latest.schedule() == null ? latest.cluster() : "EtcdBackupSchedule/" + latest.schedule())
-                + (latest.namespace() == null ? "" : " in namespace " + latest.namespace());
+        return "the latest of " + subject(latest.schedule(), latest.cluster(), latest.namespace());
+    }
+
+    private static String subject(@Nullable String schedule, @Nullable String cluster, @Nullable String namespace) {
+        return (schedule == null ? cluster : "EtcdBackupSchedule/" + schedule)
+                + (namespace == null ? "" : " in namespace " + namespace);
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.rekindle.controller.restore.injection.TicketSecret.TicketProvider;
 import dev.rekindle.controller.restore.machine.RestoreStateMachine;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
 import dev.rekindle.controller.restore.preflight.RunningEtcdProbe;
+import dev.rekindle.controller.restore.replay.ReplayJobs;
 import dev.rekindle.controller.restore.source.IssuedTicket;
 import dev.rekindle.controller.restore.source.SnapshotSources;
 import dev.rekindle.controller.restore.state.MemberConnector;
@@ -45,6 +46,7 @@ public final class RestoreModule implements AutoCloseable {
             KubernetesClient client,
             Optional<LocalizeImages> images,
             Function<EtcdRestore, PreflightResult> preflight,
+            ReplayJobs jobs,
             TicketProvider tickets,
             MemberConnector etcd,
             Clock clock) {
@@ -54,8 +56,8 @@ public final class RestoreModule implements AutoCloseable {
                 new PodWatches(client, (namespace, name) -> podEvents.propagateEvent(new ResourceID(name, namespace)));
         var stateMachine = new RestoreStateMachine(
                 new Targets(client)::observe, client, images, tickets, etcd, watches, TrialTimeouts.DEFAULT, clock);
-        this.reconciler =
-                new RestoreReconciler(statuses, new PreflightStep(preflight, statuses, clock), stateMachine, podEvents);
+        this.reconciler = new RestoreReconciler(
+                statuses, new PreflightStep(preflight, jobs, statuses, clock), jobs, stateMachine, podEvents);
     }
 
     /** Returns the reconciler, to be registered with {@link #configure}. */

@@ -4,6 +4,7 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.controller.kube.NamespaceLimit;
 import dev.rekindle.controller.restore.machine.RestoreStateMachine;
+import dev.rekindle.controller.restore.replay.ReplayJobs;
 import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.controller.restore.target.Targets;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -22,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reconciles {@link EtcdRestore} objects. The finalizer ensures that no lock, injection or ticket is left behind. JOSDK
+ * Reconciles {@link EtcdRestore} objects. The finalizer ensures that no lock, injection, ticket or Job is left behind. JOSDK
  * would add it before the first reconcile, and so hide that an object is from before a restore of the control plane.
  */
 public final class RestoreReconciler implements Reconciler<EtcdRestore> {
@@ -38,16 +39,19 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore> {
     private final NamespaceLimit started = new NamespaceLimit(10);
     private final RestoreStatusStore statuses;
     private final PreflightStep preflight;
+    private final ReplayJobs jobs;
     private final RestoreStateMachine stateMachine;
     private final SimpleInboundEventSource<EtcdRestore> podEvents;
 
     RestoreReconciler(
             RestoreStatusStore statuses,
             PreflightStep preflight,
+            ReplayJobs jobs,
             RestoreStateMachine stateMachine,
             SimpleInboundEventSource<EtcdRestore> podEvents) {
         this.statuses = statuses;
         this.preflight = preflight;
+        this.jobs = jobs;
         this.stateMachine = stateMachine;
         this.podEvents = podEvents;
     }
@@ -111,10 +115,18 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore> {
                 throw e;
             }
         }
+        Optional<Duration> retry = cleanUpReplay(restore);
+        if (retry.isPresent()) {
+            return retry;
+        }
         Optional<EtcdRestore> live = live(restore).filter(EtcdRestore::isMarkedForDeletion);
         return live.isEmpty() || statuses.setFinalizer(live.get(), false).isPresent()
                 ? Optional.empty()
                 : Optional.of(BUSY_RETRY);
+    }
+
+    private Optional<Duration> cleanUpReplay(EtcdRestore restore) {
+        return ReplayJobs.needsCleanup(restore) ? live(restore).flatMap(jobs::cleanUp) : Optional.empty();
     }
 
     private static boolean isTerminating(KubernetesClient client, String namespace) {
@@ -132,7 +144,9 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore> {
         }
         EtcdRestore restore = held.get();
         if (RestoreStatusStore.isTerminal(restore)) {
-            return hasUnknownValues(restore) ? Optional.empty() : stateMachine.reconcileEnded(restore);
+            return hasUnknownValues(restore)
+                    ? Optional.empty()
+                    : stateMachine.reconcileEnded(restore).or(() -> cleanUpReplay(restore));
         }
         if (!hasToken(restore)) {
             return preflight

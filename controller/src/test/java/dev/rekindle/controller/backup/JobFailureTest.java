@@ -3,7 +3,6 @@ package dev.rekindle.controller.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.Reason;
-import dev.rekindle.controller.backup.BackupJob.JobFailure;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.utils.Serialization;

@@ -164,9 +164,10 @@ class AccessIT {
                 .raw(AdmissionFixture.collection(namespace.name(), object) + "?dryRun=All", "POST", object);
     }
 
-    @Test
-    void latestRequiresVerbOnAllBackups() {
-        Map<String, Object> wanted = ResourceRequests.restore("etcd", Map.of("latest", Map.of("cluster", "prod")));
+    @ParameterizedTest
+    @ValueSource(strings = {"latest", "pointInTime"})
+    void latestRequiresVerbOnAllBackups(String source) {
+        Map<String, Object> wanted = ResourceRequests.restore("etcd", Map.of(source, Map.of("cluster", "prod")));
 
         assertThat(refusal(
                         wanted, ASKS_TO_RESTORE, RESTORES_ETCD, rule("rekindle.dev", "restore", "etcdbackups", "prod")))
@@ -175,10 +176,11 @@ class AccessIT {
                 .isEmpty();
     }
 
-    @Test
-    void latestOfOtherNamespaceRequiresVerbThere() {
+    @ParameterizedTest
+    @ValueSource(strings = {"latest", "pointInTime"})
+    void latestOfOtherNamespaceRequiresVerbThere(String source) {
         Map<String, Object> wanted =
-                ResourceRequests.restore("etcd", Map.of("latest", Map.of("cluster", "prod", "namespace", "shop")));
+                ResourceRequests.restore("etcd", Map.of(source, Map.of("cluster", "prod", "namespace", "shop")));
         PolicyRule backups = rule("rekindle.dev", "restore", "etcdbackups", "");
         ApiUser user = user(ASKS_TO_RESTORE, RESTORES_ETCD, backups);
 

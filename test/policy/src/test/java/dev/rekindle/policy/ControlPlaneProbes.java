@@ -76,6 +76,7 @@ record ControlPlaneProbes(KubernetesClient client) {
                         action(
                                 "restores one into another etcd",
                                 restore(NODES, "backup: {name: taken}"),
+                                restore("default", "pointInTime: {cluster: control-plane, namespace: rekindle-nodes}"),
                                 restore("default", "latest: {cluster: control-plane, namespace: rekindle-nodes}"),
                                 restore(
                                         "default",

@@ -67,7 +67,8 @@ final class KeyComparison {
     }
 
     private static boolean hasRestored(EtcdRestoreStatus status, EtcdState replaced, ChosenSnapshot chosen) {
-        return status.aftermath() != null
+        return !chosen.needsBuild()
+                && status.aftermath() != null
                 && replaced.clusterId().equals(status.aftermath().clusterId())
                 && status.snapshot() != null
                 && status.snapshot().sha256().equals(chosen.snapshot().sha256());
@@ -143,7 +144,7 @@ final class KeyComparison {
                     created,
                     deleted,
                     changed,
-                    "revisions written after the backup: "
+                    "revisions written after the " + (chosen.replay().isPresent() ? "restored one: " : "backup: ")
                             + chosen.lostRevisions().orElse(0)
                             + "; keys lost: " + created
                             + (deleted == null ? "" : ", recovered: " + deleted)

@@ -2,6 +2,7 @@ package dev.rekindle.controller.restore.source;
 
 import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.backup.StoredObjectReport;
+import dev.rekindle.api.restore.ReplayReport;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.controller.restore.source.ForeignSnapshotReader.ForeignSnapshot;
 import dev.rekindle.objectstore.StoredObject;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastSeenRevision the highest known revision of this cluster
  * @param replaced the state of the running etcd; empty if it does not respond
  * @param lostRevisions a lower bound; empty if unknown
+ * @param replay the changes to apply; until {@link #needsBuild} is false, object and snapshot describe the base, except for the revision
  */
 public record ChosenSnapshot(
         StoredObjectReport object,
@@ -32,10 +34,16 @@ public record ChosenSnapshot(
         OptionalLong lastSeenRevision,
         Optional<EtcdState> replaced,
         OptionalLong lostRevisions,
-        List<String> warnings) {
+        List<String> warnings,
+        Optional<ReplayReport> replay) {
 
     public ChosenSnapshot {
         warnings = List.copyOf(warnings);
+    }
+
+    /** Returns whether a Job has yet to build the snapshot. */
+    public boolean needsBuild() {
+        return replay.filter(report -> report.changes() == null).isPresent();
     }
 
     /**
@@ -66,13 +74,13 @@ public record ChosenSnapshot(
     }
 
     /** Converts snapshot metadata to the records of the status. */
-    static final class SnapshotReports {
+    public static final class SnapshotReports {
         /** The placeholder for an unknown digest. */
-        static final String UNKNOWN = "unknown";
+        public static final String UNKNOWN = "unknown";
 
         private SnapshotReports() {}
 
-        static SnapshotReport of(Manifest manifest) {
+        public static SnapshotReport of(Manifest manifest) {
             Manifest.Content content = manifest.snapshot();
             return new SnapshotReport(
                     manifest.plain().size(),
@@ -111,6 +119,24 @@ public record ChosenSnapshot(
                     read.map(found -> found.authentication() == Authentication.ENABLED)
                             .orElse(null),
                     read.map(ForeignSnapshot::alarms).orElseGet(List::of));
+        }
+
+        /** Returns what the preflight can assume of a snapshot that will be built from this base. */
+        static SnapshotReport at(SnapshotReport base, long revision) {
+            return new SnapshotReport(
+                    base.size(),
+                    base.sha256(),
+                    revision,
+                    null,
+                    null,
+                    null,
+                    base.totalKeys(),
+                    null,
+                    null,
+                    base.storageVersion(),
+                    base.clusterVersion(),
+                    base.authEnabled(),
+                    base.alarms());
         }
 
         static SnapshotOrigin origin(Manifest manifest) {

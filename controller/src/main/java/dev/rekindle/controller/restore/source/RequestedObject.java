@@ -6,7 +6,9 @@ import dev.rekindle.api.backup.CopyReport;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.ManifestNeed;
+import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.objectstore.ObjectKey;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,6 +45,19 @@ record RequestedObject(
                 Waivers.NONE);
     }
 
+    /** Returns a backup that was found in a destination. */
+    static RequestedObject of(String destination, CatalogueEntry entry) {
+        return new RequestedObject(
+                destination,
+                entry.key().value(),
+                Optional.empty(),
+                Optional.empty(),
+                ManifestNeed.REQUIRED,
+                Optional.empty(),
+                Optional.empty(),
+                Waivers.NONE);
+    }
+
     /** Returns the copy of a completed backup in a destination. */
     static RequestedObject ofCopy(EtcdBackup backup, String destination) throws ProblemException {
         Optional<CopyReport> found = backup.getStatus().copies().stream()
@@ -76,6 +91,14 @@ record RequestedObject(
                         + String.join(" and in ", destinations)
                         + ": cancel this EtcdRestore if it is waiting, and create another with source: {backup: {name: "
                         + backup.getMetadata().getName() + ", from: " + destinations.getFirst() + "}}");
+    }
+
+    ObjectKey objectKey() throws ProblemException {
+        try {
+            return new ObjectKey(key);
+        } catch (IllegalArgumentException e) {
+            throw new ProblemException(Reason.BAD_REQUEST, String.valueOf(e.getMessage()), e);
+        }
     }
 
     private static String name(EtcdBackup backup) {

@@ -11,6 +11,7 @@ import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.catalogue.DruidDeltas;
 import dev.rekindle.backup.catalogue.ManifestReader;
 import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.backup.manifest.ManifestVerifier;
 import dev.rekindle.backup.manifest.SignatureCheck;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotReports;
@@ -77,7 +78,7 @@ final class SnapshotInspector {
 
     InspectedObject inspect() throws ProblemException, IOException {
         ControlPlaneRefusal.check(requested.key());
-        ObjectKey key = key();
+        ObjectKey key = requested.objectKey();
         CatalogueEntry entry = new CatalogueReader(destination.store(), destination.verifier())
                 .readOne(key)
                 .orElseThrow(() -> problem(
@@ -104,14 +105,6 @@ final class SnapshotInspector {
             requireMinimumSize(manifest.get().plain().size());
         }
         return new InspectedObject(version, entry, manifest);
-    }
-
-    private ObjectKey key() throws ProblemException {
-        try {
-            return new ObjectKey(requested.key());
-        } catch (IllegalArgumentException e) {
-            throw new ProblemException(Reason.BAD_REQUEST, String.valueOf(e.getMessage()), e);
-        }
     }
 
     private Optional<Manifest> manifest(CatalogueEntry entry) throws ProblemException {
@@ -167,7 +160,7 @@ final class SnapshotInspector {
             throw problem(
                     Reason.BAD_REQUEST,
                     increments.get().missing()
-                            + "; etcdbrctl restore applies them; to continue without them, set missingIncrements: Allow");
+                            + "; replayIncrements: true applies them; to continue without them, set missingIncrements: Allow");
         }
     }
 
@@ -268,11 +261,15 @@ final class SnapshotInspector {
                     .filter(one -> one.version().value().equals(object.manifestVersion()))
                     .orElseThrow(() -> changed("was deleted or overwritten"));
             Optional<StoredObject> signature = destination.store().head(BackupKeys.signatureOf(found.key()));
-            Manifest manifest =
-                    switch (new ManifestReader(destination.store(), destination.verifier()).read(found, signature)) {
-                        case ManifestReader.Reading.Parsed parsed -> requireValidSignature(parsed);
-                        case ManifestReader.Reading.Unreadable(String reason, var _) -> throw changed(reason);
-                    };
+            // A cluster without the signing key cannot sign what it builds. The digests in the status vouch for that.
+            Optional<ManifestVerifier> verifier = destination
+                    .verifier()
+                    .filter(_ -> BackupKeys.isManifest(found.key())
+                            || destination.signer().isPresent());
+            Manifest manifest = switch (new ManifestReader(destination.store(), verifier).read(found, signature)) {
+                case ManifestReader.Reading.Parsed parsed -> requireValidSignature(parsed);
+                case ManifestReader.Reading.Unreadable(String reason, var _) -> throw changed(reason);
+            };
             if (!manifest.object().sha256().equals(object.sha256())
                     || !manifest.plain().sha256().equals(snapshot.sha256())) {
                 throw changed("has different digests");

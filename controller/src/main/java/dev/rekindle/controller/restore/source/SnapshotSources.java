@@ -1,8 +1,14 @@
 package dev.rekindle.controller.restore.source;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
+import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.api.restore.EtcdRestoreStatus;
+import dev.rekindle.api.restore.PointInTime;
+import dev.rekindle.api.restore.ReplayReport;
 import dev.rekindle.api.restore.RestoreSource;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.controller.destination.DestinationExposure;
@@ -26,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 
 /** Chooses the snapshot of a restore and issues tickets for pods to read it. Read-only and thread-safe. */
 public final class SnapshotSources {
@@ -34,6 +41,7 @@ public final class SnapshotSources {
     private final KubernetesClient client;
     private final Destinations destinations;
     private final SourceLookup lookup;
+    private final ReplayLookup replays;
     private final TicketIssuer tickets;
     private final SnapshotUsers users = new SnapshotUsers();
     private final ForeignSnapshotReader metadataReader = new ForeignSnapshotReader();
@@ -43,6 +51,7 @@ public final class SnapshotSources {
         this.client = client;
         this.destinations = destinations;
         this.lookup = new SourceLookup(client, destinations);
+        this.replays = new ReplayLookup(client, destinations);
         this.tickets = new TicketIssuer(client);
     }
 
@@ -54,9 +63,10 @@ public final class SnapshotSources {
      */
     public ChosenSnapshot choose(EtcdRestore restore, Optional<EtcdState> running) throws ProblemException {
         try {
-            RequestedObject requested = lookup.find(restore);
-            return chosen(
-                    restore, requested, inspect(requested, restore.getMetadata().getNamespace()), running);
+            EtcdRestoreStatus status = restore.getStatus();
+            return status != null && status.replay() != null && status.snapshot() != null
+                    ? built(restore, status, running)
+                    : stored(restore, running);
         } catch (IOException e) {
             throw Problems.of(e, Reason.OBJECT_NOT_FOUND);
         }
@@ -139,27 +149,79 @@ public final class SnapshotSources {
         }
     }
 
+    private ChosenSnapshot stored(EtcdRestore restore, Optional<EtcdState> running)
+            throws ProblemException, IOException {
+        PointInTime point = restore.getSpec().source().pointInTime();
+        ReplayLookup.Selection selection =
+                point == null ? replays.after(restore, lookup.find(restore)) : replays.find(restore, point, running);
+        RequestedObject requested = selection.base();
+        InspectedSource found = inspect(requested, restore.getMetadata().getNamespace());
+        Optional<Manifest> manifest = found.inspected().manifest();
+        SnapshotReport base = manifest.map(SnapshotReports::of)
+                .orElseGet(() -> SnapshotReports.of(found.inspected().object(), requested.sha256(), found.metadata()));
+        var warnings = new ArrayList<>(selection.warnings());
+        replays.describeNewerChanges(restore, requested).ifPresent(warnings::add);
+        warnings.addAll(warnings(restore, requested, found, base));
+        // The name of etcd-druid's snapshot can understate its revision.
+        Optional<ReplayReport> replay =
+                selection.replay().filter(report -> requireNonNull(report.revision()) >= base.revision());
+        SnapshotReport snapshot = replay.map(ReplayReport::revision)
+                .map(revision -> SnapshotReports.at(base, revision))
+                .orElse(base);
+        return chosen(restore, found.inspected().report(requested), snapshot, manifest, replay, warnings, running);
+    }
+
+    /** Returns the snapshot that the restore's Job has stored. */
+    private ChosenSnapshot built(EtcdRestore restore, EtcdRestoreStatus status, Optional<EtcdState> running)
+            throws ProblemException, IOException {
+        StoredObjectReport object = requireNonNull(status.object());
+        SnapshotReport snapshot = requireNonNull(status.snapshot());
+        try (OpenDestination open = destinations.open(
+                        object.destination(), restore.getMetadata().getNamespace());
+                var _ = destinations.acquirePermit(open)) {
+            // The origin of etcd-druid's snapshots stays unknown.
+            Optional<Manifest> origin = new ChosenManifest(open, object, snapshot)
+                    .read()
+                    .filter(_ -> restore.getSpec().source().pointInTime() != null);
+            return chosen(
+                    restore,
+                    object,
+                    snapshot,
+                    origin,
+                    Optional.ofNullable(status.replay()),
+                    requireNonNull(status.preflight()).warnings(),
+                    running);
+        }
+    }
+
     private ChosenSnapshot chosen(
-            EtcdRestore restore, RequestedObject requested, InspectedSource found, Optional<EtcdState> running)
+            EtcdRestore restore,
+            StoredObjectReport object,
+            SnapshotReport snapshot,
+            Optional<Manifest> manifest,
+            Optional<ReplayReport> replay,
+            List<String> warnings,
+            Optional<EtcdState> running)
             throws ProblemException {
-        SnapshotInspector.InspectedObject inspected = found.inspected();
-        Optional<Manifest> manifest = inspected.manifest();
-        SnapshotReport snapshot = manifest.map(SnapshotReports::of)
-                .orElseGet(() -> SnapshotReports.of(inspected.object(), requested.sha256(), found.metadata()));
         Optional<SnapshotOrigin> origin = manifest.map(SnapshotReports::origin);
         Optional<EtcdState> taken = origin.map(from -> new EtcdState(from.clusterId(), EtcdState.revisionOf(snapshot)));
         RevisionHistory history = RevisionHistory.read(client, restore, running);
-        OptionalLong seen = history.highest(origin, taken);
+        LongStream recorded = replay.map(ReplayReport::highestRevision).stream()
+                .mapToLong(revision -> Math.min(revision, RevisionHistory.MAX_UNVERIFIED_REVISION));
+        OptionalLong seen = LongStream.concat(history.highest(origin, taken).stream(), recorded)
+                .max();
         return new ChosenSnapshot(
-                inspected.report(requested),
+                object,
                 snapshot,
                 origin,
-                manifest.map(known -> known.time().started()),
+                replay.map(ReplayReport::time)
+                        .or(() -> manifest.map(known -> known.time().started())),
                 RevisionHistory.bump(restore.getSpec().revisionBump(), snapshot.revision(), seen),
                 seen,
                 running,
                 taken.map(new LostRevisions(history)::since).orElseGet(OptionalLong::empty),
-                warnings(restore, requested, found, snapshot));
+                warnings,
+                replay);
     }
 
     /**
@@ -175,6 +237,7 @@ public final class SnapshotSources {
         Namespace owner = client.namespaces()
                 .withName(Optional.ofNullable(source.latest())
                         .map(RestoreSource.Latest::namespace)
+                        .or(() -> Optional.ofNullable(source.pointInTime()).map(PointInTime::namespace))
                         .orElse(restore.getMetadata().getNamespace()))
                 .get();
         return owner == null ? Optional.empty() : found.exposure().checkInheritance(manifest.get(), owner);

@@ -65,7 +65,8 @@ enum SourceKind {
     }
 
     /** Fails if the newest backup is of another kind than the target, while an older one is of the target's kind. */
-    static void requireNewestToFit(List<Backup> newestFirst, RestoreTarget target) throws ProblemException {
+    static void requireNewestToFit(List<Backup> newestFirst, RestoreTarget target, String advice)
+            throws ProblemException {
         SourceKind wanted = target.etcdCluster() != null ? ETCD_CLUSTER : STATEFUL_SET;
         Optional<Backup> own = newestFirst.stream()
                 .filter(backup -> backup.kind() == wanted
@@ -84,7 +85,7 @@ enum SourceKind {
                     Reason.FOREIGN_CLUSTER,
                     "the latest backup may be from another etcd with the same name: " + newest.name() + " is from "
                             + newest.kind().text + ", and " + own.get().name() + " is from "
-                            + own.get().kind().text + "; name the backup, or set latest.before");
+                            + own.get().kind().text + "; " + advice);
         }
     }
 }

@@ -13,7 +13,6 @@ import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.HashCheck;
-import dev.rekindle.api.restore.ManifestNeed;
 import dev.rekindle.api.restore.MissingIncrements;
 import dev.rekindle.api.restore.RestoreSource;
 import dev.rekindle.api.restore.RestoreTarget;
@@ -53,6 +52,7 @@ final class SourceLookup {
     private static final String OTHER_NAMESPACE_HINT =
             "; for a backup of another namespace, use latest.namespace or source.object";
 
+    private static final String OTHER_BACKUP_HINT = "name the backup, or set latest.before";
     private static final Comparator<EtcdBackup> NEWEST_FIRST = Comparator.comparing(SourceLookup::completion)
             .thenComparing(backup -> backup.getMetadata().getName())
             .reversed();
@@ -76,7 +76,7 @@ final class SourceLookup {
         if (source.latest() != null) {
             return latest(source.latest(), namespace, restore.getSpec().target());
         }
-        AdmissionPolicies.requireForRestoreByKey(client);
+        AdmissionPolicies.requireAccessChecked(client, "source.object");
         RestoreSource.ObjectReference object = Optional.ofNullable(source.object())
                 .orElseThrow(() -> new IllegalArgumentException("source must set backup, latest or object"));
         return new RequestedObject(
@@ -88,7 +88,9 @@ final class SourceLookup {
                 Optional.empty(),
                 Optional.empty(),
                 new Waivers(
-                        object.hashCheck() == HashCheck.SKIP, object.missingIncrements() == MissingIncrements.ALLOW));
+                        object.hashCheck() == HashCheck.SKIP,
+                        object.missingIncrements() == MissingIncrements.ALLOW
+                                || Boolean.TRUE.equals(object.replayIncrements())));
     }
 
     /** Admission has checked that the author of the restore may read the backups of {@code latest.namespace}. */
@@ -168,7 +170,7 @@ final class SourceLookup {
                     latest.before());
         }
         if (latest.schedule() == null) {
-            SourceKind.requireNewestToFit(eligible.stream().map(SourceKind::of).toList(), target);
+            SourceKind.requireNewestToFit(eligible.stream().map(SourceKind::of).toList(), target, OTHER_BACKUP_HINT);
         }
         List<BackupSummary> taken =
                 eligible.stream().flatMap(backup -> taken(backup).stream()).toList();
@@ -195,7 +197,7 @@ final class SourceLookup {
      * @param fromStore whether the newest backup was found in a store, to which another cluster may write too
      * @param scope describes the backups for the message
      */
-    private static void requireUnambiguous(
+    static void requireUnambiguous(
             List<BackupSummary> newestFirst, boolean fromStore, RestoredClusters restored, String scope, String advice)
             throws ProblemException {
         String latest = "the latest backup " + scope;
@@ -285,20 +287,12 @@ final class SourceLookup {
             catalogue.requireNewerChecked(
                     eligible.stream().findFirst(), requireNonNullElse(latest.before(), Instant.MAX));
             SourceKind.requireNewestToFit(
-                    eligible.stream().flatMap(SourceKind::of).toList(), target);
+                    eligible.stream().flatMap(SourceKind::of).toList(), target, OTHER_BACKUP_HINT);
             String scope = "below " + prefix + " of destination " + destination;
             requireUnambiguous(CatalogueEntry.summarize(eligible), true, restored, scope, "name the object");
             return eligible.stream()
                     .findFirst()
-                    .map(entry -> new RequestedObject(
-                            destination,
-                            entry.key().value(),
-                            Optional.empty(),
-                            Optional.empty(),
-                            ManifestNeed.REQUIRED,
-                            Optional.empty(),
-                            Optional.empty(),
-                            Waivers.NONE))
+                    .map(entry -> RequestedObject.of(destination, entry))
                     .orElseThrow(() -> new ProblemException(
                             Reason.BACKUP_NOT_FOUND,
                             "destination " + destination + " has no complete and trusted backup below " + prefix

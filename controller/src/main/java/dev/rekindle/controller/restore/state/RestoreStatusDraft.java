@@ -12,6 +12,7 @@ import dev.rekindle.api.restore.AftermathReport.Restart;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.PreflightReport;
+import dev.rekindle.api.restore.ReplayReport;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoreTimings;
 import dev.rekindle.api.restore.RestoredMember;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
     EtcdRestoreStatus.class,
     AftermathReport.class,
     PreflightReport.class,
+    ReplayReport.class,
     RestoredMember.class,
     RestoreTimings.class
 })

@@ -43,6 +43,7 @@ class RevisionWarningTest {
                 OptionalLong.of(seen),
                 Optional.empty(),
                 OptionalLong.empty(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 }

@@ -47,6 +47,7 @@ class AftermathReportsTest {
                 OptionalLong.of(1_000_000_013),
                 replaced,
                 lost,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 }

@@ -11,10 +11,14 @@ import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.Role;
 import dev.rekindle.common.names.MetadataKeys;
+import dev.rekindle.controller.destination.Destinations;
+import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.restore.RestoreModule;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
+import dev.rekindle.controller.restore.replay.ReplayJobs;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.restore.source.IssuedTicket;
+import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -23,9 +27,11 @@ import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
 import io.javaoperatorsdk.operator.Operator;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -35,6 +41,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A restore under JOSDK, from its creation on. */
 @ApiServer
@@ -49,14 +56,21 @@ class ReconcilerIT {
     private Operator operator;
 
     @BeforeEach
-    void start(KubernetesApi api, TestNamespace namespace) {
+    void start(KubernetesApi api, TestNamespace namespace, @TempDir Path work) {
         etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
         fixture = new SingleMemberFixture(InstalledApi.complete(api, namespace), etcd);
         var client = fixture.installed().controller();
+        Install install = new Install(
+                namespace.name(),
+                new Install.Directories(work, work),
+                Install.Pods.ofCluster(Optional.empty(), Map.of()),
+                AddressPolicy.Loopback.ALLOWED,
+                List.of());
         restores = new RestoreModule(
                 client,
                 Optional.empty(),
                 restore -> verdict.get().apply(restore),
+                new ReplayJobs(client, install, new Destinations(client, install), Clock.systemUTC()),
                 (restore, life) -> new IssuedTicket(new TreeMap<>(), life),
                 fixture.thisEtcd(),
                 Clock.systemUTC());
@@ -171,7 +185,8 @@ class ReconcilerIT {
                         OptionalLong.empty(),
                         Optional.empty(),
                         OptionalLong.empty(),
-                        List.of()),
+                        List.of(),
+                        Optional.empty()),
                 fixture.observe(restore));
     }
 

@@ -10,6 +10,7 @@ import dev.rekindle.controller.restore.RestoreModule.DownloadTickets;
 import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
 import dev.rekindle.controller.restore.preflight.Preflight;
 import dev.rekindle.controller.restore.preflight.RunningEtcdProbe;
+import dev.rekindle.controller.restore.replay.ReplayJobs;
 import dev.rekindle.controller.restore.source.SnapshotSources;
 import dev.rekindle.controller.restore.state.MemberConnector.PodIpConnector;
 import dev.rekindle.controller.restore.target.Targets;
@@ -69,6 +70,7 @@ final class RunningController implements AutoCloseable {
                 client,
                 images,
                 preflight::run,
+                new ReplayJobs(client, install, destinations, Clock.systemUTC()),
                 new DownloadTickets(sources, targets::observe, living),
                 connections,
                 Clock.systemUTC());

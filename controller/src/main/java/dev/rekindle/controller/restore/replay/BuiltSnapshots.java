@@ -1,0 +1,236 @@
+package dev.rekindle.controller.restore.replay;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.rekindle.api.Reason;
+import dev.rekindle.api.backup.StoredObjectReport;
+import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.api.restore.ReplayReport;
+import dev.rekindle.backup.BackupKeys;
+import dev.rekindle.backup.Publication;
+import dev.rekindle.backup.catalogue.CatalogueEntry;
+import dev.rekindle.backup.catalogue.CatalogueReader;
+import dev.rekindle.backup.catalogue.Listing;
+import dev.rekindle.backup.encoding.EncodedUpload;
+import dev.rekindle.backup.encoding.Sha256;
+import dev.rekindle.backup.log.ChangeLog;
+import dev.rekindle.backup.log.LogException;
+import dev.rekindle.backup.log.LogIndex;
+import dev.rekindle.backup.log.ReplayPlan;
+import dev.rekindle.backup.log.RestorePoint;
+import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.backup.manifest.ManifestContent;
+import dev.rekindle.backup.replay.ReplayResult;
+import dev.rekindle.backup.replay.SnapshotBuilder;
+import dev.rekindle.controller.destination.OpenDestination;
+import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotReports;
+import dev.rekindle.controller.restore.target.Targets;
+import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.objectstore.ByteRange;
+import dev.rekindle.objectstore.Metadata;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.objectstore.ObjectVersion;
+import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.objectstore.Upload;
+import dev.rekindle.snapshot.Sizes;
+import dev.rekindle.snapshot.SnapshotReport;
+import dev.rekindle.snapshot.packed.FileKind;
+import dev.rekindle.snapshot.packed.UnpackedStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.ReadableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Builds, stores and deletes the snapshot of one restore. The caller closes the destination. */
+record BuiltSnapshots(EtcdRestore restore, OpenDestination open) {
+    private static final int BUFFER_BYTES = 256 << 10;
+    private static final Manifest.Source UNKNOWN_SOURCE =
+            new Manifest.Source("0", "0", "", "", "", 0, "not-compared", List.of());
+
+    /** A stored result. */
+    record Built(StoredObjectReport object, Manifest manifest, ReplayResult result) {}
+
+    /** Returns a directory that catalogues skip. Older releases find no name of a backup in it, and leave it alone. */
+    static ObjectPrefix directory(EtcdRestore restore) {
+        var target = new ObjectPrefix(restore.getMetadata().getNamespace() + "/"
+                + Targets.reference(restore).name() + "/");
+        return new ObjectPrefix(BackupKeys.logOf(target).value() + "restores/"
+                + restore.getMetadata().getUid() + "/");
+    }
+
+    /** Builds exactly what the status pins. */
+    Built build(Path scratch, Manifest.Tool tool) throws ProblemException, IOException {
+        StoredObjectReport base = requireNonNull(restore.getStatus().object());
+        ReplayReport replay = requireNonNull(restore.getStatus().replay());
+        ObjectPrefix directory = BackupKeys.directoryOf(new ObjectKey(base.key()));
+        var point =
+                new RestorePoint.AtRevision(requireNonNull(replay.revision()), Optional.ofNullable(replay.timeline()));
+        Path full = scratch.resolve("full.db");
+        Path output = scratch.resolve("built.db");
+        try {
+            if (restore.getSpec().source().pointInTime() == null) {
+                unpack(base, full);
+                requireSpace(scratch, Files.size(full));
+                return store(
+                        output,
+                        SnapshotBuilder.buildFromDruid(full, open.store(), directory, point, output),
+                        UNKNOWN_SOURCE,
+                        Manifest.Subject.NONE,
+                        tool);
+            }
+            var log = new ChangeLog(open.store(), directory, open.verifier(), open.privateKeys());
+            ReplayPlan plan = plan(log, base, point);
+            requireSpace(scratch, SnapshotBuilder.scratchBytes(log, plan));
+            return store(
+                    output,
+                    SnapshotBuilder.build(log, plan, scratch, output),
+                    plan.manifest().source(),
+                    plan.manifest().backup(),
+                    tool);
+        } finally {
+            Files.deleteIfExists(full);
+            Files.deleteIfExists(output);
+        }
+    }
+
+    /** Allows only the base that the preflight has checked. Later backups serve as checkpoints. */
+    private static ReplayPlan plan(ChangeLog log, StoredObjectReport base, RestorePoint.AtRevision point)
+            throws ProblemException, IOException {
+        List<CatalogueEntry> backups = new CatalogueReader(log.store(), log.verifier())
+                .read(log.directory()).entries().stream()
+                        .filter(entry -> entry.state()
+                                .readManifest()
+                                .filter(manifest -> entry.key().value().equals(base.key())
+                                        ? manifest.object().sha256().equals(base.sha256())
+                                        : manifest.snapshot().bootRevision() > point.revision())
+                                .isPresent())
+                        .toList();
+        try {
+            return LogIndex.of(log, backups).resolve(point);
+        } catch (LogException e) {
+            throw new ProblemException(
+                    Reason.OBJECT_NOT_FOUND,
+                    "the backup " + base.key() + " or a segment up to revision " + point.revision()
+                            + " was deleted or changed after the preflight, perhaps by retention; create another EtcdRestore",
+                    e);
+        }
+    }
+
+    private void requireSpace(Path scratch, long needed) throws ProblemException, IOException {
+        long free = Files.getFileStore(scratch).getUsableSpace();
+        if (free < needed) {
+            throw new ProblemException(
+                    Reason.NO_SPACE,
+                    "it needs about " + Sizes.of(needed) + " of the node's disk, which has " + Sizes.of(free)
+                            + " free; choose other nodes in spec.jobs.nodeSelector of EtcdBackupDestination/"
+                            + open.name());
+        }
+    }
+
+    private void unpack(StoredObjectReport full, Path file) throws ProblemException, IOException {
+        Path stored = file.resolveSibling("stored");
+        try {
+            var digest = new Sha256();
+            try (ReadableByteChannel in = open.store()
+                            .read(
+                                    new ObjectKey(full.key()),
+                                    new ObjectVersion(requireNonNull(full.version())),
+                                    ByteRange.ALL);
+                    OutputStream out = Files.newOutputStream(stored)) {
+                for (ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES); in.read(buffer.clear()) >= 0; ) {
+                    out.write(buffer.array(), 0, buffer.position());
+                    digest.update(buffer.flip());
+                }
+            }
+            String found = digest.hex();
+            if (!full.sha256().equals(SnapshotReports.UNKNOWN) && !full.sha256().equalsIgnoreCase(found)) {
+                throw new ProblemException(
+                        Reason.DIGEST_MISMATCH,
+                        "object " + full.key() + ": expected SHA-256 " + full.sha256() + ", found " + found
+                                + "; find the cause before you restore it");
+            }
+            try (InputStream head = Files.newInputStream(stored);
+                    InputStream in = Files.newInputStream(stored)) {
+                Optional<FileKind> packed =
+                        FileKind.of(head.readNBytes(FileKind.BYTES)).filter(FileKind::isUnpacked);
+                Files.copy(packed.isPresent() ? UnpackedStream.open(in, packed.get()) : in, file);
+            }
+        } finally {
+            Files.deleteIfExists(stored);
+        }
+    }
+
+    private Built store(
+            Path file, ReplayResult result, Manifest.Source source, Manifest.Subject subject, Manifest.Tool tool)
+            throws IOException {
+        // Each pod has its own key, because one on a lost node may still run.
+        ObjectKey key = directory(restore).key(UUID.randomUUID() + ".built");
+        var keys = new BackupKeys(key, key.withSuffix(".json"));
+        SnapshotReport report = result.report();
+        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        EncodedUpload.StoredForm form;
+        StoredObject stored;
+        try (FileChannel in = FileChannel.open(file);
+                Upload upload = open.store().create(key, Metadata.NONE, report.size());
+                var encoded = new EncodedUpload(upload, open.encoding(), source.clusterId(), now)) {
+            for (ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES); in.read(buffer.clear()) >= 0; ) {
+                encoded.write(buffer.flip());
+            }
+            form = encoded.finish(report.size(), report.sha256());
+            stored = upload.complete();
+        }
+        var manifest = new Manifest(
+                form.encoding().isPresent() ? Manifest.ENCODED_FORMAT : Manifest.FORMAT,
+                Manifest.StoredBytes.of(stored, form.sha256()),
+                form.encoding(),
+                ManifestContent.content(report, report.hashKv()),
+                source,
+                subject,
+                new Manifest.Times(now, now, 0),
+                tool);
+        var publication = new Publication(open.store(), open.signer());
+        publication.prove(stored, form.size(), form.sha256());
+        publication.write(keys, manifest);
+        var object = new StoredObjectReport(
+                open.name(),
+                key.value(),
+                stored.version().value(),
+                stored.size(),
+                form.sha256(),
+                manifest.object().checksum().orElse(null),
+                keys.manifest().value(),
+                open.store()
+                        .head(keys.manifest())
+                        .map(found -> found.version().value())
+                        .orElse(null),
+                open.encoding().recipients().isPresent());
+        return new Built(object, manifest, result);
+    }
+
+    /** Deletes what any pod has stored for the restore, and its unfinished uploads. */
+    void deleteAll() throws ObjectStoreException {
+        for (StoredObject object : Listing.all(open.store(), directory(restore))) {
+            open.store().delete(object.key(), object.version());
+        }
+        try {
+            open.store().sweep(directory(restore), Duration.ZERO);
+        } catch (ObjectStoreException e) {
+            // A bucket may leave unfinished uploads to its lifecycle rules.
+            if (e.kind() != ObjectStoreException.Kind.DENIED && e.kind() != ObjectStoreException.Kind.UNSUPPORTED) {
+                throw e;
+            }
+        }
+    }
+}

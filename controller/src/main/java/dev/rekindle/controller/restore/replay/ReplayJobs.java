@@ -1,0 +1,213 @@
+package dev.rekindle.controller.restore.replay;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.rekindle.api.Reason;
+import dev.rekindle.api.destination.EtcdBackupDestination;
+import dev.rekindle.api.destination.JobSettings;
+import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.api.restore.EtcdRestoreStatus;
+import dev.rekindle.api.restore.ReplayReport;
+import dev.rekindle.api.restore.RestorePhase;
+import dev.rekindle.api.schema.DurationText;
+import dev.rekindle.api.schema.SizeText;
+import dev.rekindle.controller.backup.WorkerJob;
+import dev.rekindle.controller.destination.Destinations;
+import dev.rekindle.controller.destination.OpenDestination;
+import dev.rekindle.controller.kube.Install;
+import dev.rekindle.controller.kube.NamespaceLimit;
+import dev.rekindle.controller.kube.PodStartProblem;
+import dev.rekindle.controller.restore.state.ReplayReportBuilder;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.state.RestoreStatusStore;
+import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.status.Problems;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the Job that builds a restore's snapshot, and deletes both afterwards. All names follow from the restore, so any controller can. */
+public final class ReplayJobs {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplayJobs.class);
+    private static final String SCRATCH = "scratch";
+    private static final int MAX_RETRIES = 2;
+
+    /** A build holds an index of the keys, which a backup does not. */
+    private static final long MIN_MEMORY_LIMIT = 1L << 30;
+
+    private static final Duration POD_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration STORE_INTERVAL = Duration.ofSeconds(30);
+
+    /** A lost node or store holds up the deletion of a restore for this long. */
+    private static final Duration DELETION_TIMEOUT = Duration.ofMinutes(5);
+
+    private final NamespaceLimit counting = new NamespaceLimit(1);
+    private final KubernetesClient client;
+    private final Install install;
+    private final Destinations destinations;
+    private final Clock clock;
+
+    /** The caller owns the client. */
+    public ReplayJobs(KubernetesClient client, Install install, Destinations destinations, Clock clock) {
+        this.client = client;
+        this.install = install;
+        this.destinations = destinations;
+        this.clock = clock;
+    }
+
+    /** Returns whether the preflight has pinned changes whose snapshot is not stored yet. */
+    public static boolean isBuilding(EtcdRestore restore) {
+        return replay(restore).filter(report -> report.changes() == null).isPresent();
+    }
+
+    private static Optional<ReplayReport> replay(EtcdRestore restore) {
+        return Optional.ofNullable(restore.getStatus())
+                .map(EtcdRestoreStatus::replay)
+                .filter(_ -> !restore.getSpec().dryRun());
+    }
+
+    static String destination(EtcdRestore restore) {
+        return requireNonNull(restore.getStatus().object()).destination();
+    }
+
+    /** Ensures that the Job exists, and reports what it cannot report itself. */
+    public void follow(EtcdRestore restore, RestoreStatusDraft draft) {
+        WorkerJob desired = job(restore);
+        try {
+            Job job = desired.resource(client).get();
+            if (job == null
+                    && !counting.tryRun(restore, () -> createWithinLimit(restore, desired))
+                            .orElse(false)) {
+                draft.transition(
+                        RestorePhase.WAITING,
+                        Reason.QUEUED,
+                        "waiting to build the snapshot: a namespace has at most " + WorkerJob.MAX_PER_NAMESPACE
+                                + " Jobs at a time");
+            } else if (job != null && WorkerJob.hasCondition(job, "Failed")) {
+                fail(draft, desired.failure(client, job, destination(restore), "failed"));
+            } else {
+                draft.transition(
+                        RestorePhase.RESTORING,
+                        Reason.RUNNING,
+                        "nothing was touched yet; " + desired.text() + " builds the snapshot of revision "
+                                + replay(restore).orElseThrow().revision() + desired.podProblem(client));
+            }
+        } catch (ProblemException e) {
+            fail(draft, e);
+        }
+    }
+
+    static void fail(RestoreStatusDraft draft, ProblemException problem) {
+        draft.finish(
+                RestorePhase.FAILED,
+                problem.reason(),
+                "nothing was touched; the snapshot could not be built and stored: " + problem.userMessage());
+    }
+
+    private boolean createWithinLimit(EtcdRestore restore, WorkerJob desired) throws ProblemException {
+        if (!desired.isWithinLimit(client)) {
+            return false;
+        }
+        JobSettings settings = WorkerJob.settings(client, destination(restore));
+        Job job = desired.build(
+                settings,
+                install.pods().requiredImage(),
+                DurationText.parse(restore.getSpec().timeout()),
+                ReplayProcess.ARGUMENT,
+                ReplayProcess.environment(restore, "/" + SCRATCH));
+        long memory = Math.max(MIN_MEMORY_LIMIT, SizeText.parse(settings.memory()));
+        desired.create(
+                client,
+                job.edit()
+                        .editSpec()
+                        .withBackoffLimit(MAX_RETRIES)
+                        .editTemplate()
+                        .editSpec()
+                        .addNewVolume()
+                        .withName(SCRATCH)
+                        .withNewEmptyDir()
+                        .endEmptyDir()
+                        .endVolume()
+                        .editFirstContainer()
+                        .addNewVolumeMount()
+                        .withName(SCRATCH)
+                        .withMountPath("/" + SCRATCH)
+                        .endVolumeMount()
+                        .editResources()
+                        .addToLimits("memory", new Quantity(String.valueOf(memory)))
+                        .endResources()
+                        .endContainer()
+                        .endSpec()
+                        .endTemplate()
+                        .endSpec()
+                        .build());
+        return true;
+    }
+
+    /** Returns whether a Job or a built snapshot may exist. */
+    public static boolean needsCleanup(EtcdRestore restore) {
+        return replay(restore).filter(report -> report.cleanupTime() == null).isPresent();
+    }
+
+    /** Deletes Job and snapshot of a restore that has ended or is being deleted. Returns when to try again, if that can help soon. */
+    public Optional<Duration> cleanUp(EtcdRestore restore) {
+        WorkerJob job = job(restore);
+        job.resource(client)
+                .withPropagationPolicy(DeletionPropagation.BACKGROUND)
+                .delete();
+        boolean mayStillWrite = !job.pods(client).allMatch(PodStartProblem::hasEnded);
+        RestoreStatusDraft draft = RestoreStatusDraft.of(restore, clock);
+        Optional<Duration> retry = Optional.of(POD_INTERVAL).filter(_ -> mayStillWrite);
+        try {
+            deleteSnapshots(restore);
+            if (!mayStillWrite) {
+                draft.status()
+                        .replay(ReplayReportBuilder.builder(replay(restore).orElseThrow())
+                                .cleanupTime(clock.instant().truncatedTo(ChronoUnit.SECONDS))
+                                .build());
+            }
+        } catch (ProblemException | IOException e) {
+            ProblemException problem = Problems.of(e, Reason.OBJECT_NOT_FOUND);
+            String left = BuiltSnapshots.directory(restore) + " of destination " + destination(restore)
+                    + " could not be deleted";
+            LOG.warn("{}: {}", left, problem.userMessage());
+            if (requireNonNull(draft.status().preflight()).warnings().stream().noneMatch(one -> one.startsWith(left))) {
+                draft.warn(left + ", which is tried again until status.replay.cleanupTime is set: "
+                        + problem.userMessage());
+            }
+            retry = Optional.of(STORE_INTERVAL).filter(_ -> problem.reason().meaning() != Reason.Meaning.FAILURE);
+        }
+        new RestoreStatusStore(client).write(restore, draft);
+        return retry.filter(_ -> !restore.isMarkedForDeletion()
+                || Instant.parse(restore.getMetadata().getDeletionTimestamp())
+                        .plus(DELETION_TIMEOUT)
+                        .isAfter(clock.instant()));
+    }
+
+    /** Works also if the namespace may no longer use the destination. */
+    private void deleteSnapshots(EtcdRestore restore) throws ProblemException, IOException {
+        EtcdBackupDestination destination = client.resources(EtcdBackupDestination.class)
+                .withName(destination(restore))
+                .get();
+        if (destination == null) {
+            throw new ProblemException(Reason.DESTINATION_NOT_FOUND, "the destination no longer exists");
+        }
+        try (OpenDestination open = destinations.open(destination);
+                var _ = destinations.acquirePermit(open)) {
+            new BuiltSnapshots(restore, open).deleteAll();
+        }
+    }
+
+    private WorkerJob job(EtcdRestore restore) {
+        return new WorkerJob("restore", restore, 1, install);
+    }
+}
