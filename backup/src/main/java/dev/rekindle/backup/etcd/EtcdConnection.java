@@ -132,9 +132,15 @@ public final class EtcdConnection implements AutoCloseable {
         return SnapshotStream.open(calls, limits);
     }
 
+    /** Watches all keys from a revision on. The caller closes the result. */
+    public EtcdWatch watch(long revision, int maxMessageBytes, EtcdWatch.Listener listener) throws EtcdException {
+        return new EtcdWatch(calls, revision, maxMessageBytes, listener);
+    }
+
     /** Closes the channel. Running calls fail. */
     @Override
     public void close() {
+        calls.close();
         channel.shutdownNow();
         try {
             channel.awaitTermination(CLOSING.toMillis(), TimeUnit.MILLISECONDS);

@@ -1,7 +1,9 @@
 package dev.rekindle.backup.etcd;
 
+import java.time.Duration;
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.CompactionRequest;
+import io.etcd.jetcd.options.CompactOption;
+import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeResponse;
@@ -69,13 +71,31 @@ public final class EtcdKv {
 
     /** Compacts the history below a revision and waits until the rows are gone from the database. */
     public void compact(long revision) throws EtcdException {
-        calls.unary(
-                "compact at " + revision,
-                KVGrpc.getCompactMethod(),
-                CompactionRequest.newBuilder()
-                        .setRevision(revision)
-                        .setPhysical(true)
-                        .build());
+        var physical = CompactOption.builder().withCompactPhysical(true).build();
+        calls.jetcd().send("compact at " + revision, client -> client.getKVClient().compact(revision, physical));
+    }
+
+    /** Returns whether a compaction has passed this revision. */
+    public boolean isCompacted(long revision, Duration timeout) throws EtcdException {
+        try {
+            readAt(revision, timeout);
+            return false;
+        } catch (EtcdException e) {
+            if (e.kind() != EtcdException.Kind.COMPACTED) {
+                throw e;
+            }
+            return true;
+        }
+    }
+
+    private long readAt(long revision, Duration timeout) throws EtcdException {
+        var count = GetOption.builder().withCountOnly(true).withRevision(revision).build();
+        return calls.jetcd().send("range", timeout, client -> client.getKVClient().get(EtcdWatch.ZERO, count)).getHeader().getRevision();
+    }
+
+    /** Returns the latest committed revision within a shorter time than other calls get. */
+    public long linearizableRevision(Duration timeout) throws EtcdException {
+        return readAt(0, timeout);
     }
 
     /** Returns the latest committed revision, using a linearizable read. */

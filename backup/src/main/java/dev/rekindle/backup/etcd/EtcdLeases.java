@@ -1,8 +1,10 @@
 package dev.rekindle.backup.etcd;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.List;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.LeaseRevokeRequest;
+import io.etcd.jetcd.options.LeaseOption;
 import java.time.Duration;
 
 /** etcd's lease API. Granting and revoking a lease tests writes through Raft without changing the revision. */
@@ -15,11 +17,17 @@ public final class EtcdLeases {
 
     /** Grants a lease and returns its id. */
     public long grant(Duration timeToLive) throws EtcdException {
-        var request = LeaseGrantRequest.newBuilder()
-                .setTTL(Math.max(1, timeToLive.toSeconds()))
-                .build();
-        return calls.unary("grant a lease", LeaseGrpc.getLeaseGrantMethod(), request)
-                .getID();
+        long seconds = Math.max(1, timeToLive.toSeconds());
+        return calls.jetcd().send("grant a lease", client -> client.getLeaseClient().grant(seconds)).getID();
+    }
+
+    /** Returns the granted seconds of each lease, or 0 if it is gone. The calls run side by side. */
+    public List<Long> grantedSeconds(List<Long> ids, Duration timeout) throws EtcdException {
+        return calls.jetcd().send("read a lease", timeout, client -> {
+            var answers = ids.stream().map(id -> client.getLeaseClient().timeToLive(id, LeaseOption.DEFAULT)).toList();
+            return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+                    .thenApply(_ -> answers.stream().map(answer -> answer.join().getGrantedTTL()).toList());
+        });
     }
 
     /** Grants the lease with this ID. Returns false if it exists. */
@@ -41,9 +49,6 @@ public final class EtcdLeases {
 
     /** Revokes a lease and deletes its keys. */
     public void revoke(long id) throws EtcdException {
-        calls.unary(
-                "revoke lease " + Long.toHexString(id),
-                LeaseGrpc.getLeaseRevokeMethod(),
-                LeaseRevokeRequest.newBuilder().setID(id).build());
+        calls.jetcd().send("revoke lease " + Long.toHexString(id), client -> client.getLeaseClient().revoke(id));
     }
 }

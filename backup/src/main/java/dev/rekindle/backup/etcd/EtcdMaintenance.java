@@ -74,8 +74,15 @@ public final class EtcdMaintenance {
 
     /** Returns the status of this endpoint's member. */
     public MemberStatus status() throws EtcdException {
-        StatusResponse answer =
-                calls.unary("status", MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+        return status(calls.unary("status", MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance()));
+    }
+
+    /** Returns the status within another time than other calls get. */
+    public MemberStatus status(Duration timeout) throws EtcdException {
+        return status(calls.unary("status", MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), timeout));
+    }
+
+    private static MemberStatus status(StatusResponse answer) {
         return new MemberStatus(
                 answer.getHeader().getClusterId(),
                 answer.getHeader().getMemberId(),

@@ -1,5 +1,6 @@
 package dev.rekindle.backup.etcd;
 
+import org.jspecify.annotations.Nullable;
 import dev.rekindle.backup.etcd.EtcdException.Kind;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;
@@ -30,10 +31,26 @@ final class GrpcCalls {
     /** Empty before the first login, or if authentication is disabled. */
     private final AtomicReference<Optional<String>> token = new AtomicReference<>(Optional.empty());
 
+    private @Nullable JetcdCalls jetcd;
+
     GrpcCalls(Endpoint endpoint, Channel channel, ConnectionOptions options) {
         this.endpoint = endpoint;
         this.channel = channel;
         this.options = options;
+    }
+
+    /** Creates jetcd's client on first use, so that a plain backup does not load it. */
+    synchronized JetcdCalls jetcd() {
+        if (jetcd == null) {
+            jetcd = new JetcdCalls(this, options.callTimeout());
+        }
+        return jetcd;
+    }
+
+    synchronized void close() {
+        if (jetcd != null) {
+            jetcd.close();
+        }
     }
 
     Endpoint endpoint() {
@@ -46,8 +63,17 @@ final class GrpcCalls {
     }
 
     <Q, A> A unary(String action, MethodDescriptor<Q, A> method, Q request, Duration deadline) throws EtcdException {
+        return send(action, () -> once(method, request, deadline));
+    }
+
+    /** A call that fails with gRPC's status. */
+    interface Attempt<A> {
+        A run() throws EtcdException;
+    }
+
+    <A> A send(String action, Attempt<A> attempt) throws EtcdException {
         try {
-            return once(method, request, deadline);
+            return attempt.run();
         } catch (StatusRuntimeException e) {
             if (!canLogInAgain(e)) {
                 throw explain(action, e);
@@ -55,7 +81,7 @@ final class GrpcCalls {
         }
         forgetToken();
         try {
-            return once(method, request, deadline);
+            return attempt.run();
         } catch (StatusRuntimeException e) {
             throw explain(action, e);
         }
@@ -89,10 +115,15 @@ final class GrpcCalls {
         return ClientCalls.blockingUnaryCall(authenticated(), method, callOptions(deadline), request);
     }
 
-    private Channel authenticated() throws EtcdException {
+    /** Logs in if necessary. */
+    Channel authenticated() throws EtcdException {
         if (options.login().isPresent() && token.get().isEmpty()) {
             token.set(logIn(options.login().get()));
         }
+        return withToken();
+    }
+
+    Channel withToken() {
         Optional<String> known = token.get();
         if (known.isEmpty()) {
             return channel;

@@ -39,11 +39,11 @@ public record RestoreWindow(List<Range> ranges, List<Gap> gaps, long segments, l
         var longer = new ArrayList<>(ranges);
         longer.replaceAll(range -> range.timeline().equals(added.id().timeline())
                         && range.lastRevision() == added.afterRevision()
-                        && !added.end().isBefore(range.to())
+                        && range.equals(ranges.getLast())
                 ? new Range(
                         range.timeline(),
                         range.from(),
-                        roundUp(added.end()),
+                        added.end().isAfter(range.to()) ? roundUp(added.end()) : range.to(),
                         range.firstRevision(),
                         added.lastRevision())
                 : range);

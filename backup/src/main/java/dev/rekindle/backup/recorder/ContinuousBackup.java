@@ -1,0 +1,121 @@
+package dev.rekindle.backup.recorder;
+
+import dev.rekindle.backup.log.ChangeLog;
+import dev.rekindle.backup.etcd.ConnectionOptions;
+import java.time.Duration;
+import java.io.IOException;
+import java.util.List;
+import dev.rekindle.backup.manifest.ManifestSigner;
+import dev.rekindle.backup.encoding.ObjectEncoding;
+import java.util.Optional;
+import dev.rekindle.backup.recorder.RecorderState.Part;
+import dev.rekindle.backup.etcd.Endpoint;
+
+/** Records one etcd in a change log and keeps its window, through every failure, until it is closed. Thread-safe. */
+public final class ContinuousBackup implements AutoCloseable {
+    /**
+     * What to record, and where. The caller closes the log's store afterwards.
+     *
+     * @param reservedBytes free space that the log never uses, if the store knows its free space
+     */
+    public record Config(ChangeLog log, ObjectEncoding encoding, Optional<ManifestSigner> signer, Source etcd, Duration window, long reservedBytes, RecorderOptions options) {}
+
+    /** Finds etcd. */
+    public interface Source {
+        /** Returns the current members and credentials. It is called at every connect. */
+        Access open() throws IOException;
+    }
+
+    /**
+     * How to reach the members of one etcd.
+     *
+     * @param release runs when the connection has ended
+     */
+    public record Access(List<Endpoint> endpoints, ConnectionOptions options, Runnable release) {}
+
+    /** The program that hosts the recorder. It is called from several threads. */
+    public interface Listener {
+        /** Asks for a full backup now. The call is repeated, with back-off, until the timeline has one. */
+        void baseNeeded(String why);
+
+        /** Reports something for the log. It must not block. */
+        void event(String message);
+    }
+
+    private interface Task {
+        void run() throws InterruptedException;
+    }
+
+    private final LogSummary summary = new LogSummary();
+    private final RecorderState state;
+    private final MemoryShare memory;
+    private final LogMaintenance maintenance;
+    private final SegmentUploader uploader;
+    private final Duration callTimeout;
+    private final List<Thread> threads;
+
+    private ContinuousBackup(Config config, Listener listener) {
+        state = new RecorderState(listener);
+        memory = new MemoryShare(2L * config.options().maxMessageBytes());
+        maintenance = new LogMaintenance(config, state, summary);
+        uploader = new SegmentUploader(config, state, memory, summary, maintenance);
+        callTimeout = config.options().callTimeout();
+        threads = List.of(thread("recorder", new ChangeRecorder(config, state, memory, uploader, maintenance)::run),
+                thread("log-uploader", uploader::run), thread("log-maintenance", () -> maintenance.run(listener)), thread("log-activity", maintenance::recount));
+    }
+
+    /** Starts recording, and returns at once. */
+    public static ContinuousBackup start(Config config, Listener listener) {
+        var backup = new ContinuousBackup(config, listener);
+        backup.threads.forEach(Thread::start);
+        return backup;
+    }
+
+    private Thread thread(String name, Task task) {
+        return Thread.ofVirtual().name(name)
+                .uncaughtExceptionHandler((_, error) -> state.report(Part.THREAD, "the " + name + " stopped: " + error + "; restart this program"))
+                .unstarted(() -> {
+            try {
+                task.run();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    /** Reads the window again and applies retention, in the background. Call it after each full backup. */
+    public void backupCompleted() {
+        maintenance.backupCompleted();
+    }
+
+    /** Returns the state, without I/O. */
+    public LogStatus status() {
+        return summary.status(state);
+    }
+
+    /** Stores what is pending and stops, within three call timeouts. */
+    @Override
+    public void close() {
+        boolean interrupted = Thread.interrupted();
+        state.closing = true;
+        state.signal();
+        try {
+            if (!state.await(callTimeout.multipliedBy(2), () -> !state.watching && uploader.isIdle())) {
+                state.event("the recorder stopped before its last changes were stored");
+            }
+            threads.forEach(Thread::interrupt);
+            var limit = Countdown.of(callTimeout);
+            for (Thread thread : threads) {
+                thread.join(limit.left());
+            }
+        } catch (InterruptedException _) {
+            interrupted = true;
+            threads.forEach(Thread::interrupt);
+        }
+        uploader.discard();
+        memory.close();
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.rekindle.backup.recorder;
+
+import java.time.Duration;
+import java.io.IOException;
+import java.util.List;
+import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.backup.log.SegmentFile;
+import dev.rekindle.backup.log.SegmentId;
+import dev.rekindle.backup.log.TimeMark;
+import dev.rekindle.backup.recorder.ContinuousBackup.Config;
+import dev.rekindle.backup.recorder.RecorderState.Part;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** Stores sealed segments in order, and repeats each until the store has it. */
+final class SegmentUploader {
+    private final Config config;
+    private final RecorderState state;
+    private final MemoryShare memory;
+    private final LogSummary summary;
+    private final LogMaintenance maintenance;
+    private final Queue<SegmentFile> queue = new ConcurrentLinkedQueue<>();
+
+    SegmentUploader(Config config, RecorderState state, MemoryShare memory, LogSummary summary, LogMaintenance maintenance) {
+        this.config = config;
+        this.state = state;
+        this.memory = memory;
+        this.summary = summary;
+        this.maintenance = maintenance;
+    }
+
+    void add(SegmentFile file) {
+        memory.add(file.bytes().size());
+        queue.add(file);
+        state.signal();
+    }
+
+    /** Notes a mark that is not stored yet, but may show that all changes are. */
+    void marked(SegmentId next, TimeMark mark) {
+        summary.marked(next.timeline(), mark);
+    }
+
+    boolean isIdle() {
+        return queue.isEmpty();
+    }
+
+    /** Drops the newest first, so that a running upload leaves no hole. */
+    void discard() {
+        List.copyOf(queue).reversed().forEach(this::remove);
+    }
+
+    private void remove(SegmentFile file) {
+        if (queue.remove(file)) {
+            memory.add(-file.bytes().size());
+        }
+        state.signal();
+    }
+
+    void run() throws InterruptedException {
+        var delay = new RetryDelay(config.options(), 1, 8);
+        while (!Thread.currentThread().isInterrupted()) {
+            state.await(Duration.ofDays(1), () -> !isIdle() && !state.fenced);
+            try {
+                storeNext();
+                state.clear(Part.STORE);
+            } catch (IOException | RuntimeException e) {
+                state.report(Part.STORE, e);
+                Thread.sleep(delay.next());
+            }
+        }
+    }
+
+    private void storeNext() throws IOException {
+        SegmentFile file = queue.peek();
+        if (file == null) {
+            return;
+        }
+        maintenance.requireSpace(file.bytes().size());
+        try {
+            config.log().append(file);
+        } catch (ObjectStoreException e) {
+            if (e.kind() != ObjectStoreException.Kind.ALREADY_EXISTS) {
+                throw e;
+            }
+            state.fenced = true;
+            discard();
+            return;
+        }
+        summary.stored(file.stored().header(), file.bytes().size());
+        remove(file);
+    }
+}
