@@ -30,7 +30,7 @@ record Programs(Path rekindle, Path etcd, Path s3cp) {
     }
 
     Invocation build(Path backups, Path file) {
-        return Invocation.of(rekindle, "snapshot", "build", "--latest", backups.toUri(), "--at", "end", file);
+        return Invocation.of(rekindle, "snapshot", "build", backups.toUri(), file, "--at", "end");
     }
 
     Invocation backUp(String url) {
