@@ -5,6 +5,7 @@ import dev.rekindle.cli.drill.DrillCommand;
 import dev.rekindle.cli.keep.KeepCommand;
 import dev.rekindle.cli.node.NodeCommand;
 import dev.rekindle.cli.snapshot.SnapshotCommand;
+import dev.rekindle.cli.store.SnapshotBuildCommand;
 import dev.rekindle.cli.store.StoreCommands;
 import dev.rekindle.cli.terminal.CommandGroup;
 import dev.rekindle.cli.terminal.OutputOptions;
@@ -51,7 +52,7 @@ final class CommandTree {
         commands.addAll(List.of(
                 new KeepCommand(),
                 new NodeCommand(),
-                new SnapshotCommand(),
+                new SnapshotCommand(new SnapshotBuildCommand()),
                 new ArchiveCommand(),
                 new DrillCommand(ToolVersion.text()),
                 new CompletionCommand()));

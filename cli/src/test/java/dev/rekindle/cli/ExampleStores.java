@@ -1,6 +1,13 @@
 package dev.rekindle.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.rekindle.backup.encoding.ObjectEncoding;
+import dev.rekindle.backup.etcd.ConnectionOptions;
+import dev.rekindle.backup.log.ChangeLog;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.drill.DrillRecorder;
 import dev.rekindle.testing.store.FakeGcsServer;
 import dev.rekindle.testing.store.GcsServer;
 import dev.rekindle.testing.store.Minio;
@@ -14,7 +21,9 @@ import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.time.Instant;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -38,7 +47,7 @@ final class ExampleStores {
     }
 
     /** Creates the stores and backs up the given etcd to them. */
-    static ExampleStores create(Path directory, String endpoint) throws IOException {
+    static ExampleStores create(Path directory, String endpoint) throws Exception {
         S3Server minio = Minio.shared();
         minio.createBucket("examples");
         Path access = Files.writeString(
@@ -57,10 +66,25 @@ final class ExampleStores {
         stores.backUp(endpoint, "s3://backups/prod/", Optional.empty());
         stores.backUp(endpoint, "gs://backups/prod/", Optional.of(directory.resolve("backup.key")));
         stores.backUp(endpoint, "file:///var/backups/", Optional.empty());
+        stores.record(endpoint, stores.real("s3://backups/live/"));
         Path plain = directory.resolve("of-k3s.db");
         CommandLineRun.of("snapshot", "save", "--endpoints", endpoint, plain).orFail();
         minio.requests().put("examples", "k3s/etcd-snapshot-node-1-1796000000.zip", zipped(plain));
         return stores;
+    }
+
+    private void record(String endpoint, String url) throws Exception {
+        try (ObjectStore store = StoreUrl.parse(url).openDirectory(Map.of());
+                var recorder = new DrillRecorder(
+                        new ChangeLog(store, ObjectPrefix.ROOT),
+                        ObjectEncoding.PLAIN,
+                        Optional.empty(),
+                        endpoint,
+                        ConnectionOptions.DEFAULTS)) {
+            recorder.takeBase(() -> CommandLineRun.of("backup", "--endpoints", endpoint, "--to", url)
+                    .orFail());
+            recorder.awaitMark(Instant.now());
+        }
     }
 
     private static byte[] zipped(Path snapshot) throws IOException {

@@ -59,7 +59,7 @@ class ExamplesIT {
     private final Map<String, String> substitutions = new LinkedHashMap<>();
 
     @BeforeAll
-    void start(@TempDir Path temporary) throws IOException {
+    void start(@TempDir Path temporary) throws Exception {
         directory = temporary;
         KnownSnapshots known = keep(KnownSnapshots.create(EtcdVersion.V3_6, directory));
         TestCertificates certificates = TestCertificates.create(Files.createDirectory(directory.resolve("tls")));

@@ -307,7 +307,7 @@ class NodeRestoreIT {
                 text, EtcdHosts.TIMEOUT, () -> command.output().contains(text), () -> "; it said: " + command.output());
     }
 
-    private static String awaitTicket(RunningCommand first) {
+    static String awaitTicket(RunningCommand first) {
         Await.until(
                 "the command for the others",
                 EtcdHosts.TIMEOUT,

@@ -75,7 +75,9 @@ public final class CatalogueReader {
                                 .toList(),
                 unnameable,
                 List.copyOf(links),
-                List.copyOf(logs));
+                logs.stream()
+                        .filter(directory -> !BackupKeys.isOfADrill(directory.key("any")))
+                        .toList());
     }
 
     /**

@@ -35,6 +35,7 @@ import dev.rekindle.recovery.drill.UserSnapshotFile;
 import dev.rekindle.recovery.drill.UserSnapshotScenario;
 import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.lookup.Replay;
 import dev.rekindle.recovery.lookup.TicketSource;
 import dev.rekindle.snapshot.packed.FileKind;
 import java.io.File;
@@ -57,7 +58,7 @@ import picocli.CommandLine.Option;
         header = "Tests a full backup and restore on a temporary etcd, or tests a backup of yours.",
         description = {
             "Without --from, the drill fills a temporary etcd, backs it up, kills it, restores it, and verifies every key, HashKV and a write."
-                    + " It then repeats this with the restored etcd."
+                    + " It then repeats this with the restored etcd, and restores to the second before a mass deletion."
                     + " With --store, it backs up to your store and restores directly from there. It writes only to its own"
                     + " rekindle-drill-… directory and deletes exactly the objects it wrote, even if it fails or is"
                     + " interrupted. It needs delete permission there.",
@@ -194,6 +195,12 @@ public final class DrillCommand implements Subcommand {
     }
 
     private UserSnapshot userSnapshot(String name, Path dir, Console console) throws Exception {
+        Optional<Replay> replay = others.increments().replay(name, Optional.empty(), trust.given(), console);
+        if (replay.isPresent()) {
+            Path built = dir.resolve("copy.db");
+            return new UserSnapshotFile(
+                    "built from " + replay.get().build(built).summary(), built, Expectations.NONE);
+        }
         Optional<StoreUrl> storeUrl = storeUrl(name);
         if (storeUrl.isPresent()) {
             Optional<SnapshotSource> other = others.find(storeUrl.get(), trust, console);

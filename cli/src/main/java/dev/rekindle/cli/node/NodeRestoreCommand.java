@@ -1,10 +1,12 @@
 package dev.rekindle.cli.node;
 
+import dev.rekindle.cli.snapshot.PointOptions;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.recovery.controlplane.Distribution;
 import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.lookup.TypedPoint;
 import dev.rekindle.recovery.node.NodeRequest;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -33,6 +35,9 @@ import picocli.CommandLine.Option;
 final class NodeRestoreCommand implements Subcommand {
     @Option(names = "--latest", description = "Restore the newest verified backup.")
     private boolean latest;
+
+    @Mixin
+    private final PointOptions at = new PointOptions();
 
     @Option(
             names = "--join",
@@ -73,14 +78,15 @@ final class NodeRestoreCommand implements Subcommand {
 
     @Override
     public void run(Console console) throws Exception {
-        if (join.isPresent() && (latest || onlyThisNode)) {
+        Optional<TypedPoint> point = at.parse(console);
+        if (join.isPresent() && (latest || point.isPresent() || onlyThisNode)) {
             throw ErrorReport.usage(
-                            "--join cannot be combined with --latest or --only-this-node",
+                            "--join cannot be combined with --latest, --at or --only-this-node",
                             "run the command as the first node has printed it")
                     .asException();
         }
-        Optional<NodeRequest> request = latest || join.isPresent() || source.namesBackup()
-                ? Optional.of(source.request(join, onlyThisNode, Optional.empty()))
+        Optional<NodeRequest> request = latest || point.isPresent() || join.isPresent() || source.namesBackup()
+                ? Optional.of(source.request(join, onlyThisNode, Optional.empty(), point))
                 : Optional.empty();
         if (request.isEmpty() && onlyThisNode) {
             throw ErrorReport.usage("--only-this-node names no backup", "add --latest or --from")

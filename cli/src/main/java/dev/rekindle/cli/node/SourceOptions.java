@@ -8,6 +8,7 @@ import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.recovery.lookup.KeyFiles;
+import dev.rekindle.recovery.lookup.TypedPoint;
 import dev.rekindle.recovery.node.NodeRequest;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -55,7 +56,8 @@ final class SourceOptions {
         return from.isPresent();
     }
 
-    NodeRequest request(Optional<String> join, boolean onlyThisNode, Optional<String> replaced)
+    NodeRequest request(
+            Optional<String> join, boolean onlyThisNode, Optional<String> replaced, Optional<TypedPoint> point)
             throws CommandFailedException {
         if (name.filter(text -> !text.matches("[a-z0-9]([-a-z0-9.]*[a-z0-9])?")).isPresent()) {
             throw ErrorReport.usage("--name is not the name of a Node", "use lower-case letters, digits, '-' and '.'")
@@ -77,7 +79,8 @@ final class SourceOptions {
                 onlyThisNode,
                 name,
                 address,
-                replaced);
+                replaced,
+                point);
     }
 
     /** Also takes a path, since the backups are on this machine. */

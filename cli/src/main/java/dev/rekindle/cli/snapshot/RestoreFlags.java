@@ -1,9 +1,11 @@
 package dev.rekindle.cli.snapshot;
 
+import dev.rekindle.backup.log.LogException;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.bbolt.SnapshotCorruptException.Kind;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.localize.datadir.MemberFiles;
+import dev.rekindle.localize.datadir.WorkDirectory;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.RestoreException;
@@ -24,6 +26,7 @@ import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.recovery.failure.ErrorReports;
+import dev.rekindle.recovery.lookup.Replay;
 import dev.rekindle.snapshot.EtcdMinor;
 import dev.rekindle.snapshot.TrailerPolicy;
 import java.io.IOException;
@@ -34,6 +37,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -124,13 +128,27 @@ public final class RestoreFlags {
      */
     public void restore(Console console, SnapshotSource from, Expectations expectations, TrailerPolicy trailer)
             throws Exception {
+        run(console, _ -> from, expectations, trailer);
+    }
+
+    /** Builds a snapshot, restores it and prints the result. */
+    public void restore(Console console, Replay replay) throws Exception {
+        OptionalLong bump = bump();
+        run(console, staging -> new ReplaySource(replay, staging, bump), Expectations.NONE, TrailerPolicy.REQUIRED);
+    }
+
+    private void run(
+            Console console, Function<Path, SnapshotSource> source, Expectations expectations, TrailerPolicy trailer)
+            throws Exception {
         var settings = new RestoreSettings(console.environment());
         MemberPlan member = member(settings);
         Path directory = Path.of(settings.add("data-dir", dataDir, member.name() + ".etcd"));
         settings.add("wal-dir", walDir, directory.resolve("member/wal"));
         Target target = Target.of(directory, Optional.ofNullable(walDir), existingData, new Ownership.Inherited());
+        String token = restoreId == null ? freshToken() : restoreId;
+        SnapshotSource from = source.apply(new WorkDirectory(target.dataDir()).staging(token));
         RestoreRequest request = RestoreRequest.of(
-                restoreId == null ? freshToken() : restoreId,
+                token,
                 target,
                 new Content.FromSnapshot(
                         from, member, acceptance(expectations, trailer), bump(), password.reset(member, console)));
@@ -154,6 +172,8 @@ public final class RestoreFlags {
             throw (e.kind() == Kind.TRAILER_MISSING ? error.withNext(MISSING_HASH_HINT) : error).asException();
         } catch (RestoreException e) {
             throw withFlagHints(e).asException();
+        } catch (LogException e) {
+            throw ErrorReports.of(e).asException();
         } catch (IOException e) {
             throw ErrorReports.of(e)
                     .during("restoring " + from.describe() + " to " + directory)
@@ -163,7 +183,13 @@ public final class RestoreFlags {
             membership.compareWith(restored.report().members());
             DirectoryCheck.walOwnerWarning(target).ifPresent(warn);
         }
-        console.result(new RestoreOutput(result, target, member.identify(), bump(), warnings));
+        console.result(new RestoreOutput(
+                result,
+                target,
+                member.identify(),
+                bump(),
+                warnings,
+                from instanceof ReplaySource replayed ? replayed.built() : Optional.empty()));
     }
 
     private Acceptance acceptance(Expectations expectations, TrailerPolicy trailer) throws UsageException {

@@ -13,6 +13,7 @@ import dev.rekindle.localize.request.Progress.Step;
 import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.restore.RestoreResult;
 import dev.rekindle.localize.restore.RestoreResult.Restored;
+import dev.rekindle.recovery.lookup.BuiltSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,10 +24,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The result of a successful restore. */
 record RestoreOutput(
-        RestoreResult result, Target target, ClusterIdentity cluster, OptionalLong bump, List<String> warnings)
+        RestoreResult result,
+        Target target,
+        ClusterIdentity cluster,
+        OptionalLong bump,
+        List<String> warnings,
+        Optional<BuiltSnapshot> built)
         implements CommandOutput {
     @Override
     public void writeText(TextOutput out) throws IOException {
@@ -77,6 +84,8 @@ record RestoreOutput(
                         ByteSize.of(restored.report().size()) + ", SHA-256 "
                                 + restored.report().sha256())
                 .add("  time", Elapsed.of(total));
+        built.ifPresent(snapshot -> facts.add("  replayed", snapshot.summary()));
+        replayNotes().forEach(note -> facts.add("  note", note));
         restored.archived().ifPresent(path -> facts.add("  old data", path));
         facts.add(
                 "  owner",
@@ -89,12 +98,20 @@ record RestoreOutput(
         facts.print(out);
     }
 
+    private List<String> replayNotes() {
+        return built.map(snapshot -> snapshot.result().notes()).orElse(List.of());
+    }
+
     private String owner() throws IOException {
         return Files.getOwner(target.dataDir().resolve("member")).getName();
     }
 
     private String next() {
-        return (cluster.members().size() > 1 ? "restore the other members from the same snapshot, then " : "")
+        return (cluster.members().size() > 1
+                        ? "restore the other members "
+                                + built.map(snapshot -> "with " + snapshot.options())
+                                        .orElse("from the same snapshot") + ", then "
+                        : "")
                 + "start etcd with --name " + quote(cluster.local().name())
                 + " --data-dir " + quote(target.dataDir())
                 + target.walDir().map(dir -> " --wal-dir " + quote(dir)).orElse("")
@@ -121,10 +138,14 @@ record RestoreOutput(
         writeArchived(json, restored.archived());
         json.writeNumberField("alarms", restored.report().alarms().size());
         json.writeArrayFieldStart("notes");
-        for (String note : restored.notes()) {
+        for (String note :
+                Stream.concat(restored.notes().stream(), replayNotes().stream()).toList()) {
             json.writeString(note);
         }
         json.writeEndArray();
+        if (built.isPresent()) {
+            built.get().writeJson(json);
+        }
         ManifestPrinter.writeWarnings(warnings, json);
         writeTimings(json, restored.timings());
     }

@@ -1,6 +1,7 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.cli.terminal.CommandGroup;
+import dev.rekindle.cli.terminal.Subcommand;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -13,10 +14,18 @@ import picocli.CommandLine.Command;
         footer = {"  rekindle snapshot verify backup.db", "  rekindle snapshot ls backup.db /registry/secrets/"})
 public final class SnapshotCommand implements CommandGroup {
 
+    private final Subcommand build;
+
+    /** @param build is passed in because it reads stores, whose commands depend on this package */
+    public SnapshotCommand(Subcommand build) {
+        this.build = build;
+    }
+
     @Override
     public List<Object> subcommands() {
         return List.of(
                 new SnapshotSaveCommand(),
+                build,
                 new SnapshotVerifyCommand(),
                 new SnapshotRestoreCommand(),
                 new SnapshotStatusCommand(),

@@ -8,6 +8,7 @@ import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.lookup.Replay;
 import dev.rekindle.recovery.lookup.TicketSource;
 import dev.rekindle.snapshot.TrailerPolicy;
 import java.io.IOException;
@@ -90,6 +91,17 @@ final class SnapshotRestoreCommand implements Subcommand {
                             "this command accepts a file or an http or https URL, not a store URL",
                             "use rekindle restore --from for a backup in a store, with the same flags")
                     .asException();
+        }
+        Optional<Replay> replay = increments.replay(source, Optional.empty(), false, console);
+        if (replay.isPresent()) {
+            if (manifest != null || skipHashCheck) {
+                throw ErrorReport.usage(
+                                "--replay-increments cannot be combined with --manifest or --skip-hash-check",
+                                "omit them")
+                        .asException();
+            }
+            flags.restore(console, replay.get());
+            return;
         }
         SnapshotSource from = RestoreSource.of(source, proxy, console);
         boolean isFile = !RestoreSource.isUrl(source) && !Pipes.isInput(Path.of(source));

@@ -1,5 +1,6 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.backup.encoding.EncodingException;
 import dev.rekindle.snapshot.KeyspaceRules;
 
 /** The result of {@code verify} for one backup. */
@@ -18,6 +19,17 @@ record BackupVerdict(String key, Validity validity, String detail) {
     /** Creates the verdict for a backup that the store did not return. */
     static BackupVerdict unreadable(String key, Exception failure) {
         return new BackupVerdict(key, Validity.UNREADABLE, "could not be checked: " + failure.getMessage());
+    }
+
+    /** Creates the verdict for a backup that could not be decoded, unless a key file is at fault. */
+    static BackupVerdict undecodable(String key, EncodingException e) throws EncodingException {
+        return switch (e.reason()) {
+            case KEY_MISSING, NOT_A_RECIPIENT ->
+                new BackupVerdict(key, Validity.NO_DECRYPTION_KEY, String.valueOf(e.getMessage()));
+            case KEY_DAMAGED, MEANING_DIFFERS, OBJECT_DAMAGED ->
+                new BackupVerdict(key, Validity.INVALID, String.valueOf(e.getMessage()));
+            case BAD_KEY_FILE -> throw e;
+        };
     }
 
     boolean valid() {

@@ -7,6 +7,8 @@ import dev.rekindle.backup.copy.CopyException;
 import dev.rekindle.backup.copy.CopyRequest;
 import dev.rekindle.backup.copy.CopyResult;
 import dev.rekindle.backup.copy.CopySignature;
+import dev.rekindle.backup.log.LogCopy;
+import dev.rekindle.backup.log.LogException;
 import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.backup.manifest.ManifestVerifier;
 import dev.rekindle.bbolt.SnapshotCorruptException;
@@ -27,6 +29,7 @@ import dev.rekindle.recovery.lookup.BackupFinder;
 import dev.rekindle.recovery.lookup.Stores;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +45,9 @@ import picocli.CommandLine.Parameters;
         description = {
             "The backup is verified while it streams and appears at TO only if it matches its manifest, which is copied last. Nothing is spooled or"
                     + " overwritten. A signature covers the object key, so it is not valid for the copy: sign the copy with --sign-key,"
-                    + " or pass --drop-signature."
+                    + " or pass --drop-signature.",
+            "",
+            "From one directory to another, the change log is copied too, with the backups that it needs. A later run adds only what is new."
         },
         footer = {
             "  rekindle copy s3://backups/prod/nightly-20261126T020000Z.db gs://offsite/prod/",
@@ -93,9 +98,25 @@ final class CopyCommand implements Subcommand {
                     var progress = console.progress("copying " + name)) {
                 OptionalLong size = OptionalLong.of(found.manifest().object().size());
                 var copy = new BackupCopy(found.store(), destination, bytes -> progress.update(bytes, size));
-                CopyResult result =
-                        copy.run(new CopyRequest(keys(found), BackupKeys.ofObject(opened.key()), signature));
-                console.result(new Copied(destination.location() + opened.key(), result));
+                Optional<WindowCopy> window = found.hasLog() && target.isDirectory()
+                        ? Optional.of(new WindowCopy(found, destination, signature))
+                        : Optional.empty();
+                Optional<CopyResult> result = window.isPresent() && window.get().hasCopy(found.entry())
+                        ? Optional.empty()
+                        : Optional.of(
+                                copy.run(new CopyRequest(keys(found), BackupKeys.ofObject(opened.key()), signature)));
+                Optional<LogCopy.Result> log = Optional.empty();
+                if (window.isPresent()) {
+                    progress.startPhase("copying the change log");
+                    log = Optional.of(window.get().run(console));
+                }
+                console.result(new Copied(destination.location() + opened.key(), result, log));
+                List<String> problems = log.map(LogCopy.Result::problems).orElse(List.of());
+                if (!problems.isEmpty()) {
+                    throw new LogException(
+                            LogException.Reason.DAMAGED,
+                            problems.size() + " of the segments could not be copied: " + problems.getFirst());
+                }
             }
         } catch (CopyException e) {
             if (e.reason() == CopyException.Reason.SIGNATURE && signature instanceof CopySignature.Refuse) {
@@ -145,10 +166,22 @@ final class CopyCommand implements Subcommand {
         return dropSignature ? new CopySignature.Drop(verifier) : new CopySignature.Refuse();
     }
 
-    private record Copied(String location, CopyResult result) implements CommandOutput {
+    /** @param backup empty if only the log had something new */
+    private record Copied(String location, Optional<CopyResult> backup, Optional<LogCopy.Result> log)
+            implements CommandOutput {
         @Override
         public void writeText(TextOutput out) throws IOException {
-            out.line("copied: " + location);
+            out.line((backup.isPresent() ? "copied: " : "already copied: ") + location);
+            if (backup.isPresent()) {
+                print(backup.get(), out);
+            }
+            if (log.isPresent()) {
+                out.line("  with " + log.get().segments() + " new segments of the change log, "
+                        + ByteSize.of(log.get().bytes()));
+            }
+        }
+
+        private static void print(CopyResult result, TextOutput out) throws IOException {
             out.line("  " + ByteSize.of(result.stored().size()) + ", SHA-256 "
                     + result.manifest().object().sha256() + ", "
                     + switch (result.proof()) {
@@ -167,6 +200,17 @@ final class CopyCommand implements Subcommand {
         public void writeJson(JsonGenerator json) throws IOException {
             json.writeStartObject();
             json.writeStringField("object", location);
+            if (backup.isPresent()) {
+                write(backup.get(), json);
+            }
+            if (log.isPresent()) {
+                json.writeNumberField("logSegments", log.get().segments());
+                json.writeNumberField("logBytes", log.get().bytes());
+            }
+            json.writeEndObject();
+        }
+
+        private static void write(CopyResult result, JsonGenerator json) throws IOException {
             json.writeStringField("version", result.stored().version().value());
             json.writeNumberField("size", result.stored().size());
             json.writeStringField("sha256", result.manifest().object().sha256());
@@ -174,7 +218,6 @@ final class CopyCommand implements Subcommand {
             ManifestPrinter.writeControlPlane(result.manifest(), json);
             ManifestPrinter.writeWarnings(
                     ManifestPrinter.withoutFiles(result.manifest()).stream().toList(), json);
-            json.writeEndObject();
         }
     }
 }

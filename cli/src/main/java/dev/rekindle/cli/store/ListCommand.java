@@ -6,6 +6,7 @@ import dev.rekindle.backup.catalogue.Catalogue.Summary;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.catalogue.OtherTool;
+import dev.rekindle.backup.log.ChangeLog;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.SignatureCheck;
 import dev.rekindle.cli.snapshot.ManifestPrinter;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Parameters;
         header = "Lists the backups and other objects in a store.",
         description = {
             "Newest first. A backup consists of an object and its manifest. The list also shows objects without a manifest, manifests without an object,"
-                    + " mismatched manifests and unrelated (foreign) objects.",
+                    + " mismatched manifests and unrelated (foreign) objects. For a continuous backup, it shows the times that can be restored, and the gaps.",
             "",
             "TAKEN is when the snapshot stream started, according to the manifest; the time in the name is when the command started. SIZE is the size of"
                     + " the stored object."
@@ -54,14 +55,18 @@ final class ListCommand implements Subcommand {
     @Override
     public void run(Console console) throws Exception {
         Catalogue catalogue;
+        var logs = new ArrayList<LogListing>();
         try (ObjectStore store = Stores.openDirectory(StoreArgument.parse(url), console);
                 var _ = console.progress("reading manifests in " + store.location())) {
             catalogue = new CatalogueReader(store, trust.verifier()).read(ObjectPrefix.ROOT);
+            for (ObjectPrefix directory : catalogue.logs()) {
+                logs.add(LogListing.read(new ChangeLog(store, directory, trust.verifier(), List.of()), catalogue));
+            }
         }
-        console.result(new Listing(catalogue));
+        console.result(new Listing(catalogue, logs));
     }
 
-    private record Listing(Catalogue catalogue) implements CommandOutput {
+    private record Listing(Catalogue catalogue, List<LogListing> logs) implements CommandOutput {
         @Override
         public void writeText(TextOutput out) throws IOException {
             var table = new Table(
@@ -91,7 +96,12 @@ final class ListCommand implements Subcommand {
             table.end();
             out.line("");
             out.line(summary(catalogue.summary()));
-            if (catalogue.entries().isEmpty() && catalogue.links().isEmpty()) {
+            for (LogListing log : logs) {
+                log.writeText(out);
+            }
+            if (catalogue.entries().isEmpty()
+                    && logs.isEmpty()
+                    && catalogue.links().isEmpty()) {
                 out.line("the directory is empty; check the path");
             }
         }
@@ -178,6 +188,11 @@ final class ListCommand implements Subcommand {
             json.writeEndArray();
             write("unnameable", catalogue.unnameable(), json);
             write("links", catalogue.links(), json);
+            json.writeArrayFieldStart("logs");
+            for (LogListing log : logs) {
+                log.writeJson(json);
+            }
+            json.writeEndArray();
             json.writeEndObject();
         }
 

@@ -33,6 +33,11 @@ public final class OtherToolOptions {
     @Mixin
     private final IncrementsOption increments = new IncrementsOption();
 
+    /** Returns the options for etcd-druid's delta snapshots. */
+    public IncrementsOption increments() {
+        return increments;
+    }
+
     /**
      * Returns the snapshot if {@code --without-manifest} is set and the object really has no manifest.
      *

@@ -11,6 +11,7 @@ import dev.rekindle.backup.retention.PruneReport;
 import dev.rekindle.backup.retention.PruneReport.Pruned;
 import dev.rekindle.backup.retention.RetentionPlan;
 import dev.rekindle.backup.retention.RetentionPolicy;
+import dev.rekindle.cli.snapshot.TimeConverter;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +52,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  rekindle prune s3://backups/prod/ --keep-last 7 --keep-daily 14 --dry-run",
             "  rekindle prune s3://backups/prod/ --keep-last 7 --keep-daily 14",
+            "  rekindle prune s3://backups/live/ --keep-daily 14 --window 2d",
             "  rekindle prune gs://backups/ --max-age 720h --candidates prune.json -o json"
         })
 final class PruneCommand implements Subcommand {
@@ -61,6 +64,14 @@ final class PruneCommand implements Subcommand {
 
     @Mixin
     private final RetentionOptions retention = new RetentionOptions();
+
+    @Option(
+            names = "--window",
+            paramLabel = "TIME",
+            converter = TimeConverter.class,
+            description =
+                    "Shorten change logs to this time, such as 2d, but not below --min-age. One run does so, also with --candidates. By default they are kept whole, with the backups they need.")
+    private Optional<Duration> window = Optional.empty();
 
     @Option(
             names = "--candidates",
@@ -98,15 +109,27 @@ final class PruneCommand implements Subcommand {
             DeletionConfirmation passes = candidatesFile.isPresent()
                     ? new DeletionConfirmation.TwoPasses(readCandidates(candidatesFile.get()))
                     : new DeletionConfirmation.SinglePass();
+            Optional<LogPrune> logs = Optional.empty();
+            if (window.isPresent()
+                    && skew.orElse(Duration.ZERO)
+                                    .abs()
+                                    .compareTo(policy.guards().clockSkewLimit())
+                            <= 0) {
+                Duration kept =
+                        Collections.max(List.of(window.get(), policy.guards().minAge()));
+                logs = Optional.of(LogPrune.run(store, trust, catalogue, kept, dryRun, console));
+            }
             Instant now = InstantSource.system().instant();
             RetentionPlan plan = CopiedBackups.plan(
-                    store, catalogue.entries(), entries -> RetentionPlan.of(policy, entries, now, skew, passes));
+                    store,
+                    logs.map(LogPrune::entries).orElse(catalogue.entries()),
+                    entries -> RetentionPlan.of(policy, entries, now, skew, passes));
             Optional<PruneReport> report = dryRun ? Optional.empty() : Optional.of(new Prune(store, _ -> {}).run(plan));
             if (!dryRun && candidatesFile.isPresent()) {
                 candidatesFile.get().write(plan.candidates());
             }
             int swept = dryRun ? 0 : sweep(store, console);
-            console.result(new PruneOutput(store.location(), plan, report, swept));
+            console.result(new PruneOutput(store.location(), plan, report, swept, logs));
             if (report.isPresent()) {
                 requireComplete(report.get(), store.location());
             }

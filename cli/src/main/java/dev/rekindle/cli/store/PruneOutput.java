@@ -22,7 +22,8 @@ import java.util.Optional;
  *
  * @param swept the number of abandoned uploads deleted
  */
-record PruneOutput(String location, RetentionPlan plan, Optional<PruneReport> report, int swept)
+record PruneOutput(
+        String location, RetentionPlan plan, Optional<PruneReport> report, int swept, Optional<LogPrune> logs)
         implements CommandOutput {
     @Override
     public void writeText(TextOutput out) throws IOException {
@@ -50,6 +51,11 @@ record PruneOutput(String location, RetentionPlan plan, Optional<PruneReport> re
             out.line("note: " + note);
         }
         out.line(summary());
+        if (logs.isPresent()) {
+            out.line((report.isEmpty() ? "dry run: would remove " : "removed ")
+                    + logs.get().expired().size() + " segments of change logs, "
+                    + ByteSize.of(logs.get().bytes()));
+        }
         if (swept > 0) {
             out.line("removed " + swept + (swept == 1 ? " unfinished upload" : " unfinished uploads")
                     + " older than a day");
@@ -107,6 +113,10 @@ record PruneOutput(String location, RetentionPlan plan, Optional<PruneReport> re
             json.writeEndObject();
         }
         json.writeEndArray();
+        if (logs.isPresent()) {
+            json.writeNumberField("logSegments", logs.get().expired().size());
+            json.writeNumberField("logBytes", logs.get().bytes());
+        }
         json.writeNumberField("sweptUploads", swept);
         json.writeNumberField("freedBytes", report.map(PruneReport::freedBytes).orElse(0L));
         json.writeEndObject();

@@ -1,7 +1,9 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.backup.log.RestorePoint;
 import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.backup.manifest.ManifestVerifier;
+import dev.rekindle.cli.snapshot.PointOptions;
 import dev.rekindle.cli.snapshot.RestoreFlags;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
@@ -13,9 +15,12 @@ import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.recovery.lookup.BackupFinder;
+import dev.rekindle.recovery.lookup.Replay;
 import dev.rekindle.recovery.lookup.TicketSource;
+import dev.rekindle.recovery.lookup.TypedPoint;
 import dev.rekindle.snapshot.TrailerPolicy;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -29,11 +34,14 @@ import picocli.CommandLine.Option;
         description = {
             "One version of the object is downloaded with parallel range requests into a staging area in the data directory,"
                     + " and verified against the manifest in the same pass. Nothing is spooled, and the data becomes visible only after it is fully"
-                    + " verified. As in the init container, the download uses a ticket that is valid for this object only."
+                    + " verified. As in the init container, the download uses a ticket that is valid for this object only.",
+            "",
+            "With --at or --at-revision, a snapshot is first built in that staging area, from a backup and the changes that keep --continuous has recorded. All members need the same revision: the first restore prints the options for the others."
         },
         footer = {
             "  rekindle restore --from s3://backups/prod/nightly-20261126T020000Z.db --data-dir restored.etcd",
             "  rekindle restore --latest gs://backups/prod/ --data-dir restored.etcd",
+            "  rekindle restore --latest s3://backups/live/ --at end --data-dir restored.etcd",
             "  rekindle restore --from s3://k3s/etcd-snapshot-node-1-1796000000.zip --without-manifest \\",
             "      --data-dir restored.etcd",
             "  rekindle restore --latest gs://backups/prod/ --verify-key backup.pub --data-dir m1.etcd \\",
@@ -49,6 +57,9 @@ final class RestoreCommand implements Subcommand {
             paramLabel = "URL",
             description = "Restore the newest verified backup in this directory.")
     private @Nullable String latest;
+
+    @Mixin
+    private final PointOptions at = new PointOptions();
 
     @Mixin
     private final TrustOptions trust = new TrustOptions();
@@ -71,6 +82,23 @@ final class RestoreCommand implements Subcommand {
     public void run(Console console) throws Exception {
         StoreUrl url = url();
         preload(url);
+        Optional<RestorePoint> point = at.parse(console).map(TypedPoint::toPoint);
+        Optional<Replay> increments =
+                others.increments().replay(Objects.requireNonNullElse(from, ""), point, trust.given(), console);
+        if (increments.isPresent()) {
+            flags.restore(console, increments.get());
+            return;
+        }
+        if (point.isPresent()) {
+            if (latest == null) {
+                throw ErrorReport.usage(
+                                "a point in time selects its own backup",
+                                "pass the directory with --latest, or add --replay-increments for etcd-druid")
+                        .asException();
+            }
+            flags.restore(console, Replay.ofLog(url, trust.and(keys), point.get(), console));
+            return;
+        }
         Optional<SnapshotSource> other = others.find(url, trust, console);
         if (other.isPresent()) {
             console.note("restoring " + url + ", which has no manifest: only its integrity is verified");
@@ -81,6 +109,9 @@ final class RestoreCommand implements Subcommand {
             console.note("restoring " + found.store().location() + found.key() + ", taken "
                     + found.entry().time() + " at revision "
                     + found.manifest().snapshot().revision());
+            if (found.hasLog()) {
+                console.note(BackupFinder.LOG_NOTE);
+            }
             if (found.entry().isWithoutQuorum()) {
                 console.note("note: it was saved without a quorum, so other members may have had newer data");
             }

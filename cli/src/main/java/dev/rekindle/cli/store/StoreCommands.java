@@ -11,6 +11,7 @@ public final class StoreCommands {
         return List.of(
                 new BackupCommand(),
                 new ListCommand(),
+                new LogCommand(),
                 new VerifyCommand(),
                 new RestoreCommand(),
                 new CopyCommand(),

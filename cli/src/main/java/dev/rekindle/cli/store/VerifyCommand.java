@@ -1,6 +1,7 @@
 package dev.rekindle.cli.store;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
@@ -53,7 +54,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Snapshots from other tools have no manifest. --deep verifies their integrity: etcd's SHA-256, every page and the key order.",
             "",
-            "For a directory, every backup is checked. Exits with 20 if any of them is invalid, and with 10 if one could not be checked."
+            "For a directory, every backup is checked, and every change log: for missing segments, and with --deep its whole chain. Exits with 20 if any of them is invalid, and with 10 if one could not be checked."
         },
         footer = {
             "  rekindle verify s3://backups/prod/",
@@ -191,6 +192,12 @@ final class VerifyCommand implements Subcommand {
                     verdicts.add(BackupVerdict.unreadable(entry.key().value(), e));
                 }
             }
+            for (ObjectPrefix directory : catalogue.logs()) {
+
+                try (var _ = console.progress("verifying " + BackupKeys.logOf(directory))) {
+                    verdicts.add(LogVerdict.of(trust.and(keys).log(store, directory), catalogue, deep));
+                }
+            }
             return verdicts;
         }
     }
@@ -237,13 +244,7 @@ final class VerifyCommand implements Subcommand {
                             "does not match its manifest: "
                                     + differences.stream().map(Object::toString).collect(Collectors.joining("; ")));
         } catch (EncodingException e) {
-            return switch (e.reason()) {
-                case KEY_MISSING, NOT_A_RECIPIENT ->
-                    new BackupVerdict(key, Validity.NO_DECRYPTION_KEY, String.valueOf(e.getMessage()));
-                case KEY_DAMAGED, MEANING_DIFFERS, OBJECT_DAMAGED ->
-                    new BackupVerdict(key, Validity.INVALID, String.valueOf(e.getMessage()));
-                case BAD_KEY_FILE -> throw e;
-            };
+            return BackupVerdict.undecodable(key, e);
         } catch (SnapshotCorruptException e) {
             ErrorReport error = ErrorReports.ofSnapshot(key, e);
             return new BackupVerdict(

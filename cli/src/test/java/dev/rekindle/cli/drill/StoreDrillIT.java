@@ -40,7 +40,7 @@ class StoreDrillIT {
         CommandLineRun drill = drill("--store", store.url(), "--keys", 200);
 
         JsonNode report = drill.orFail().json();
-        assertThat(verdicts(report)).hasSize(24).containsOnly("PROVED");
+        assertThat(verdicts(report)).hasSize(27).containsOnly("PROVED");
         assertThat(report.path("refusals").findValuesAsText("verdict"))
                 .hasSize(10)
                 .containsOnly("PROVED");
@@ -62,9 +62,9 @@ class StoreDrillIT {
         CommandLineRun drill = run("--etcd", etcdThatStartsOnce(), "--store", store.url(), "--keys", 200);
 
         assertThat(drill.exit()).as(drill.toString()).isEqualTo(10);
-        JsonNode last = drill.json().path("steps").get(23);
+        JsonNode last = drill.json().path("steps").get(26);
         assertThat(drill.json().path("steps").get(9).path("verdict").asText()).isEqualTo("FAILED");
-        assertThat(drill.json().path("steps").get(22).path("verdict").asText()).isEqualTo("NOT_REACHED");
+        assertThat(drill.json().path("steps").get(25).path("verdict").asText()).isEqualTo("NOT_REACHED");
         assertThat(last.path("verdict").asText()).isEqualTo("PROVED");
         assertThat(Integer.parseInt(last.path("facts").path("put and removed").asText()))
                 .isGreaterThan(20);
@@ -84,7 +84,7 @@ class StoreDrillIT {
             assertThat(verdicts(drill.json()).getFirst()).isEqualTo("FAILED");
             assertThat(drill.json().path("steps").get(0).path("message").asText())
                     .contains("error: ", "s3://drill-", "nothing answers", "  next: ");
-            assertThat(verdicts(drill.json()).subList(1, 23)).containsOnly("NOT_REACHED");
+            assertThat(verdicts(drill.json()).subList(1, 26)).containsOnly("NOT_REACHED");
             assertThat(junit()).content().contains("failures=\"1\"", "nothing answers");
         }
     }

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  *
  * @param contents lists the whole store: versions, generations, delete markers, files and directories
  */
-record StoreFixture(String url, Writing writing, Contents contents) {
-    enum Kind {
+public record StoreFixture(String url, Writing writing, Contents contents) {
+    public enum Kind {
         S3,
         S3_WITH_VERSIONS,
         GCS,
@@ -35,7 +35,7 @@ record StoreFixture(String url, Writing writing, Contents contents) {
     }
 
     /** Creates a store. Credentials and local files are placed in {@code directory}. */
-    static StoreFixture of(Kind kind, Path directory) throws IOException {
+    public static StoreFixture of(Kind kind, Path directory) throws IOException {
         return switch (kind) {
             case S3 -> s3(directory);
             case S3_WITH_VERSIONS -> s3(directory, BucketOption.VERSIONING);

@@ -9,8 +9,12 @@ import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.util.List;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
@@ -102,11 +106,32 @@ class OtherToolsIT {
 
         for (CommandLineRun refused : new CommandLineRun[] {fromStore, fromFile}) {
             assertThat(refused.exit()).isEqualTo(30);
-            assertThat(refused.err()).contains("2 files of events", "400 revisions", "--ignore-increments");
+            assertThat(refused.err())
+                    .contains("2 files of events", "400 revisions", "--replay-increments", "--ignore-increments");
         }
         assertThat(data).doesNotExist();
         CommandLineRun.inJson("snapshot", "restore", place.resolve(full), "--ignore-increments", "--data-dir", data)
                 .orFail();
+    }
+
+    @Test
+    void replaysDruidDeltas() throws Exception {
+        Path full = place.resolve("Full-00000000-00000051-1796000000.gz");
+        pack("gzip", full);
+        byte[] events = """
+                [{"time":"2026-11-30T00:55:00Z","etcdEvent":{"kv":{"key":"bmV3","value":"eA==","create_revision":52,"mod_revision":52,"version":1}}}]""".getBytes(StandardCharsets.UTF_8);
+        Path delta = Files.write(place.resolve("Incr-00000052-00000052-1796000300"), events);
+        Files.write(delta, MessageDigest.getInstance("SHA-256").digest(events), StandardOpenOption.APPEND);
+        String replay = "--replay-increments";
+
+        assertThat(List.of(
+                        CommandLineRun.inJson(
+                                "restore", "--from", full.toUri(), replay, "--data-dir", place.resolve("a")),
+                        CommandLineRun.inJson("snapshot", "restore", full, replay, "--data-dir", place.resolve("b")),
+                        CommandLineRun.inJson(
+                                "snapshot", "build", full, place.resolve("c"), replay, "--at-revision=51")))
+                .extracting(run -> run.orFail().json().path("revision").asInt())
+                .containsExactly(52, 52, 51);
     }
 
     @Test

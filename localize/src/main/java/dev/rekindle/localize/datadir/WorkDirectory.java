@@ -16,7 +16,7 @@ public record WorkDirectory(Path parent, String name) {
     private static final String ROLLED_BACK = "rolled-back-";
     private static final String RETURNING = "returning-";
 
-    WorkDirectory(Path parent) {
+    public WorkDirectory(Path parent) {
         this(parent, NAME);
     }
 

@@ -4,7 +4,9 @@ import com.google.protobuf.ByteString;
 import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
+import dev.rekindle.backup.etcd.KvOperation;
 import dev.rekindle.backup.etcd.RangeQuery;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.SnapshotReport;
@@ -165,6 +167,33 @@ public final class DrillCluster implements AutoCloseable {
         }
         requireCompacted(etcd);
         return List.of(new Fact("revision", ReportNumbers.count(bumped)), new Fact("old revisions", "compacted"));
+    }
+
+    String endpoint() {
+        return etcd().endpoint();
+    }
+
+    /** Changes keys, and remembers the result for {@link #rollBack}. */
+    void change() throws EtcdException {
+        expected = DrillKeyComparison.read(
+                connection().kv(), new Workload(connection(), workload.seed() + losses).change(workload.keys()));
+    }
+
+    void deleteAll() throws EtcdException {
+        connection().kv().delete(KvOperation.Delete.prefix(ByteString.copyFromUtf8("/")));
+    }
+
+    List<Fact> rollBack(Path snapshot) throws Exception {
+        etcd().kill();
+        stop();
+        DrillFiles.delete(data);
+        runner.restore("drill-point", RestoreInput.file(snapshot, Expectations.NONE), restored(), OptionalLong.empty());
+        long equal = DrillKeyComparison.verify(
+                expected.iterator(), start(restored()).connection().kv());
+        RestoredEtcdChecks.verifyWrites(connection());
+        return List.of(
+                new Fact("keys compared", ReportNumbers.count(equal)),
+                verifyHashKv(snapshot).getFirst());
     }
 
     private void requireCompacted(TemporaryEtcd etcd) throws EtcdException, CheckFailedException {

@@ -1,14 +1,20 @@
 package dev.rekindle.recovery.drill;
 
 import com.google.protobuf.ByteString;
+import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.BackupListener;
 import dev.rekindle.backup.BackupOptions;
+import dev.rekindle.backup.BackupPipeline;
+import dev.rekindle.backup.BackupRequest;
 import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.SnapshotSave;
 import dev.rekindle.backup.SnapshotSaveRequest;
 import dev.rekindle.backup.etcd.Endpoint;
+import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.localize.request.Expectations;
+import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.snapshot.SnapshotReport;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -36,6 +42,19 @@ public final class DrillSnapshots {
         return new SnapshotSave(BackupListener.SILENT, InstantSource.system())
                 .run(request)
                 .backup();
+    }
+
+    /** Backs up to a store, as {@code backup} does. */
+    static BackupResult store(String endpoint, ObjectStore store, BackupKeys keys, String toolVersion)
+            throws IOException {
+        var request = new BackupRequest(
+                List.of(Endpoint.parse(endpoint, Endpoint.Scheme.HTTP)),
+                TemporaryEtcd.LONG_TIMEOUTS,
+                keys,
+                BackupOptions.DEFAULTS,
+                Manifest.Subject.NONE,
+                new Manifest.Tool("rekindle", toolVersion));
+        return new BackupPipeline(store, BackupListener.SILENT, InstantSource.system()).run(request);
     }
 
     /** Creates a valid snapshot with a different cluster ID. */

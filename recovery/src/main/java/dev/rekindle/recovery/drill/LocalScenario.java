@@ -1,13 +1,19 @@
 package dev.rekindle.recovery.drill;
 
 import dev.rekindle.backup.BackupResult;
+import dev.rekindle.backup.log.ChangeLog;
 import dev.rekindle.localize.request.Expectations;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.recovery.lookup.TicketSource;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -16,6 +22,7 @@ import java.util.Optional;
  */
 public final class LocalScenario implements DrillScenario {
     private final Path dir;
+    private final String toolVersion;
     private final DrillCluster.WorkloadSpec workload;
     private final RestoreRunner runner;
     private final DrillSnapshots snapshots;
@@ -34,6 +41,7 @@ public final class LocalScenario implements DrillScenario {
     public LocalScenario(Path binary, Path dir, DrillCluster.WorkloadSpec workload, String toolVersion)
             throws IOException {
         this.dir = dir;
+        this.toolVersion = toolVersion;
         this.workload = workload;
         this.runner = new RestoreRunner(binary, dir, TemporaryEtcd.LONG_TIMEOUTS);
         this.snapshots = new DrillSnapshots(dir, toolVersion);
@@ -67,6 +75,14 @@ public final class LocalScenario implements DrillScenario {
                         "a revision bump forces watchers of old revisions to start over", () -> etcd.bump(saved()))));
         steps.addAll(SecondRestoreSteps.steps(
                 etcd, this::backUpAgain, () -> restoreInput(secondSnapshot(), second.orElseThrow()), secondSnapshot()));
+        var pointInTime = new PointInTimeSteps(etcd, dir, Map.of());
+        steps.addAll(pointInTime.steps(() -> {
+            StoreUrl url =
+                    StoreUrl.of(Files.createDirectory(dir.resolve("continuous")).toRealPath());
+            try (ObjectStore store = url.openDirectory(Map.of())) {
+                return pointInTime.record(new ChangeLog(store, ObjectPrefix.ROOT), url, toolVersion);
+            }
+        }));
         return steps;
     }
 

@@ -1,13 +1,9 @@
 package dev.rekindle.recovery.drill;
 
 import dev.rekindle.backup.BackupKeys;
-import dev.rekindle.backup.BackupListener;
-import dev.rekindle.backup.BackupOptions;
-import dev.rekindle.backup.BackupPipeline;
-import dev.rekindle.backup.BackupRequest;
 import dev.rekindle.backup.BackupResult;
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.backup.log.ChangeLog;
+import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.url.StoreUrl;
@@ -88,6 +84,12 @@ public final class StoreScenario implements DrillScenario {
                 new DrillStep(
                         "a revision bump forces watchers of old revisions to start over", () -> etcd.bump(newest()))));
         steps.addAll(SecondRestoreSteps.steps(etcd, this::backUpAgain, this::newest, copyOf("second")));
+        var pointInTime = new PointInTimeSteps(etcd, dir, caller.environment());
+        steps.addAll(pointInTime.steps(() -> {
+            var prefix = new ObjectPrefix(drillDirectory().prefix() + "continuous/");
+            return pointInTime.record(
+                    new ChangeLog(drillDirectory().store(), prefix), url.resolve(prefix.value()), toolVersion);
+        }));
         steps.add(new DrillStep(
                 "the drill's objects, and no others, are deleted from the store", this::clear, DrillStep.When.ALWAYS));
         return steps;
@@ -127,14 +129,11 @@ public final class StoreScenario implements DrillScenario {
     }
 
     private BackupResult save(String endpoint, String name) throws Exception {
-        var request = new BackupRequest(
-                List.of(Endpoint.parse(endpoint, Endpoint.Scheme.HTTP)),
-                TemporaryEtcd.LONG_TIMEOUTS,
+        return DrillSnapshots.store(
+                endpoint,
+                drillDirectory().store(),
                 BackupKeys.named(drillDirectory().prefix(), name, clock.instant()),
-                BackupOptions.DEFAULTS,
-                Manifest.Subject.NONE,
-                new Manifest.Tool("rekindle", toolVersion));
-        return new BackupPipeline(drillDirectory().store(), BackupListener.SILENT, clock).run(request);
+                toolVersion);
     }
 
     private List<Fact> list() throws Exception {

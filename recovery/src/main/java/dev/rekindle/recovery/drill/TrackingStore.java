@@ -16,15 +16,17 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A store that tracks the object versions written through it, so that exactly those can be deleted. Not thread-safe.
+ * A store that tracks the object versions written through it, so that exactly those can be deleted. Thread-safe.
  */
 final class TrackingStore implements DelegatingStore {
     private final ObjectStore store;
-    private final Set<Entry> existing = new LinkedHashSet<>();
-    private final Set<ObjectKey> uncertain = new LinkedHashSet<>();
-    private int writtenCount;
+    private final Set<Entry> existing = new CopyOnWriteArraySet<>();
+    private final Set<ObjectKey> uncertain = new CopyOnWriteArraySet<>();
+    private final AtomicInteger writtenCount = new AtomicInteger();
 
     private record Entry(ObjectKey key, ObjectVersion version) {}
 
@@ -35,7 +37,7 @@ final class TrackingStore implements DelegatingStore {
 
     /** Returns the number of objects written, including those already deleted. */
     int writtenCount() {
-        return writtenCount;
+        return writtenCount.get();
     }
 
     /** Returns the keys of written objects that exist or may exist. */
@@ -137,7 +139,7 @@ final class TrackingStore implements DelegatingStore {
             try {
                 StoredObject stored = upload.complete();
                 track(stored);
-                writtenCount++;
+                writtenCount.incrementAndGet();
                 return stored;
             } catch (ObjectStoreException e) {
                 if (e.kind() == Kind.OUTCOME_UNKNOWN || e.kind() == Kind.INTERRUPTED) {

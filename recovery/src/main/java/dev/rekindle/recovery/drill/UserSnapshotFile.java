@@ -3,16 +3,13 @@ package dev.rekindle.recovery.drill;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.SnapshotSource;
-import dev.rekindle.localize.source.SnapshotStream;
+import dev.rekindle.recovery.lookup.Replay;
 import dev.rekindle.snapshot.ScanOptions;
 import dev.rekindle.snapshot.ScanProgress;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.SnapshotReport;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
@@ -26,16 +23,7 @@ public record UserSnapshotFile(String name, Path file, Expectations recorded) im
     public static UserSnapshotFile fetched(String name, SnapshotSource source, Path dir, Expectations recorded)
             throws RestoreException, IOException, InterruptedException {
         Path copy = dir.resolve("copy.db");
-        ByteBuffer buffer = ByteBuffer.allocate(1 << 20);
-        try (SnapshotStream stream = source.open();
-                FileChannel file = FileChannel.open(copy, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            while (stream.read(buffer.clear()) >= 0) {
-                buffer.flip();
-                while (buffer.hasRemaining()) {
-                    int _ = file.write(buffer);
-                }
-            }
-        }
+        Replay.download(source, copy);
         return new UserSnapshotFile(name, copy, recorded);
     }
 

@@ -45,6 +45,13 @@ public final class Workload {
         return putOneByOne(0, keys / 20);
     }
 
+    /** Overwrites, deletes and adds keys, without a compaction that could overtake a recorder. Returns the revision reached. */
+    long change(int keys) throws EtcdException {
+        put(0, keys / 10, etcd.leases().grant(LEASE));
+        kv.delete(KvOperation.Delete.key(key(1)));
+        return put(keys, keys + keys / 10, 0);
+    }
+
     /** Writes keys that are not in any backup and will be lost. */
     long writeAfterTheBackup(int keys) throws EtcdException {
         long revision = 0;

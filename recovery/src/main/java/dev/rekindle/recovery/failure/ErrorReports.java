@@ -33,6 +33,7 @@ public final class ErrorReports {
     public static ErrorReport of(Throwable thrown) {
         return switch (thrown) {
             case CommandFailedException e -> e.error();
+            case IOException e when e.getCause() instanceof CommandFailedException carried -> carried.error();
             case SnapshotCorruptException e -> ofSnapshot("snapshot", e);
             case EtcdException e when e.kind() == EtcdException.Kind.CANCELLED -> INTERRUPTED;
             case BackupException e when e.reason() == BackupException.Reason.CANCELLED -> INTERRUPTED;

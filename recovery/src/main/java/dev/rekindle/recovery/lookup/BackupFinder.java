@@ -2,6 +2,7 @@ package dev.rekindle.recovery.lookup;
 
 import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.catalogue.BackupState;
+import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.lineage.AlternatingClusters;
@@ -24,10 +25,19 @@ import java.util.Optional;
 
 /** Finds a restorable backup in a store. */
 public final class BackupFinder {
+    /** Tells a user who restores the newest full backup about the change log beside it. */
+    public static final String LOG_NOTE =
+            "note: this is the newest full backup, without the newer changes in the change log; to restore those too, add --at end or --at TIME";
+
     private BackupFinder() {}
 
-    /** A backup and its open store. Closing it closes the store. */
-    public record OpenBackup(ObjectStore store, CatalogueEntry entry, Manifest manifest) implements AutoCloseable {
+    /**
+     * A backup and its open store. Closing it closes the store.
+     *
+     * @param hasLog whether a change log was seen beside it; a backup that is named is found without a listing
+     */
+    public record OpenBackup(ObjectStore store, CatalogueEntry entry, Manifest manifest, boolean hasLog)
+            implements AutoCloseable {
         /** Returns the object's key, relative to the store. */
         public ObjectKey key() {
             return entry.key();
@@ -57,34 +67,44 @@ public final class BackupFinder {
         ObjectStore store = Stores.openDirectory(url, caller);
         try {
             var catalogue = new CatalogueReader(store, verifier).read(ObjectPrefix.ROOT);
-            catalogue.links().stream()
-                    .filter(link -> link.endsWith("/"))
-                    .forEach(
-                            link -> caller.note("note: skipped " + link + ", which is a symbolic link to a directory"));
-            catalogue.requireNewerChecked(catalogue.newestVerified(), Instant.MAX);
-            CatalogueEntry entry = catalogue
-                    .newestVerified()
-                    .orElseThrow(() -> missing(
-                                    url + " contains no verified backup",
-                                    "run rekindle list with the same URL to see its contents")
-                            .asException());
-            List<BackupSummary> taken = CatalogueEntry.summarize(catalogue.entries());
-            Optional<String> ambiguity = AlternatingClusters.ofNewest(taken)
-                    .map(AlternatingClusters::explanation)
-                    .or(() -> RevisionRegression.find(taken).map(RevisionRegression::explanation));
-            if (ambiguity.isPresent()) {
-                throw ambiguous(url, ambiguity.get()).asException();
-            }
-            catalogue.entries().stream()
-                    .takeWhile(newer -> !newer.equals(entry))
-                    .filter(newer -> !newer.state().isUnrelated())
-                    .forEach(newer ->
-                            caller.note("note: skipped " + newer.key() + ", which is newer: " + newer.explanation()));
-            return found(store, entry);
+            CatalogueEntry entry = latest(url, catalogue, caller);
+            return new OpenBackup(
+                    store,
+                    entry,
+                    entry.state().readManifest().orElseThrow(),
+                    catalogue.logs().contains(BackupKeys.directoryOf(entry.key())));
         } catch (CommandFailedException | IOException | RuntimeException e) {
             store.close();
             throw e;
         }
+    }
+
+    /** Returns the newest verified backup, unless it may not have the newest data. */
+    static CatalogueEntry latest(StoreUrl url, Catalogue catalogue, Caller caller)
+            throws CommandFailedException, IOException {
+        catalogue.links().stream()
+                .filter(link -> link.endsWith("/"))
+                .forEach(link -> caller.note("note: skipped " + link + ", which is a symbolic link to a directory"));
+        catalogue.requireNewerChecked(catalogue.newestVerified(), Instant.MAX);
+        CatalogueEntry entry = catalogue
+                .newestVerified()
+                .orElseThrow(() -> missing(
+                                url + " contains no verified backup",
+                                "run rekindle list with the same URL to see its contents")
+                        .asException());
+        List<BackupSummary> taken = CatalogueEntry.summarize(catalogue.entries());
+        Optional<String> ambiguity = AlternatingClusters.ofNewest(taken)
+                .map(AlternatingClusters::explanation)
+                .or(() -> RevisionRegression.find(taken).map(RevisionRegression::explanation));
+        if (ambiguity.isPresent()) {
+            throw ambiguous(url, ambiguity.get()).asException();
+        }
+        catalogue.entries().stream()
+                .takeWhile(newer -> !newer.equals(entry))
+                .filter(newer -> !newer.state().isUnrelated())
+                .forEach(newer ->
+                        caller.note("note: skipped " + newer.key() + ", which is newer: " + newer.explanation()));
+        return entry;
     }
 
     private static OpenBackup named(StoreUrl url, Optional<ManifestVerifier> verifier, Caller caller)
@@ -111,7 +131,7 @@ public final class BackupFinder {
     /** Returns the entry as a backup, or says why it cannot be restored. */
     public static OpenBackup found(ObjectStore store, CatalogueEntry entry) throws CommandFailedException {
         if (entry.restorable() && entry.state() instanceof BackupState.Complete(Manifest manifest)) {
-            return new OpenBackup(store, entry, manifest);
+            return new OpenBackup(store, entry, manifest, false);
         }
         if (entry.object().isPresent() && entry.manifest().isEmpty()) {
             throw new ErrorReport(

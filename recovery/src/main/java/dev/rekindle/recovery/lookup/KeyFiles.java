@@ -3,10 +3,13 @@ package dev.rekindle.recovery.lookup;
 import dev.rekindle.backup.encoding.DataKey;
 import dev.rekindle.backup.encoding.KeyCheck;
 import dev.rekindle.backup.encoding.PrivateKeys;
+import dev.rekindle.backup.log.ChangeLog;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.ManifestVerifier;
 import dev.rekindle.backup.manifest.ManifestVerifier.Demand;
 import dev.rekindle.common.keys.RecoveryFile;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.recovery.failure.ErrorReport;
 import java.io.IOException;
@@ -51,6 +54,15 @@ public record KeyFiles(List<Path> verifying, List<Path> decrypting, Optional<Rec
 
     /** Unwraps and checks the backup's data key. Returns empty if the backup is not encrypted. */
     public Optional<DataKey> dataKey(Manifest manifest) throws IOException {
+        return KeyCheck.dataKey(manifest, privateKeys());
+    }
+
+    /** Opens the change log of a backup directory with these keys. */
+    public ChangeLog log(ObjectStore store, ObjectPrefix directory) throws IOException {
+        return new ChangeLog(store, directory, verifier(), privateKeys());
+    }
+
+    private List<PrivateKeys> privateKeys() throws IOException {
         List<PrivateKeys> keys = new ArrayList<>();
         for (Path file : decrypting) {
             keys.add(PrivateKeys.read(file));
@@ -58,6 +70,6 @@ public record KeyFiles(List<Path> verifying, List<Path> decrypting, Optional<Rec
         for (String key : recovery.map(RecoveryFile::decryptKeys).orElse(List.of())) {
             keys.add(PrivateKeys.parse(key, "a key of the recovery file"));
         }
-        return KeyCheck.dataKey(manifest, keys);
+        return keys;
     }
 }

@@ -6,6 +6,9 @@ import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.encoding.DataKey;
 import dev.rekindle.backup.encoding.Decoding;
 import dev.rekindle.backup.lineage.RevisionRegression;
+import dev.rekindle.backup.log.ChangeLog;
+import dev.rekindle.backup.log.LogException;
+import dev.rekindle.backup.log.RestorePoint;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.verify.FilesScan;
 import dev.rekindle.common.keys.RecoveryFile;
@@ -27,6 +30,7 @@ import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.recovery.lookup.BackupFinder;
 import dev.rekindle.recovery.lookup.Caller;
 import dev.rekindle.recovery.lookup.KeyFiles;
+import dev.rekindle.recovery.lookup.LogPoint;
 import dev.rekindle.recovery.lookup.Stores;
 import dev.rekindle.recovery.lookup.TicketSource;
 import java.io.IOException;
@@ -34,6 +38,7 @@ import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -129,8 +134,57 @@ final class BackupSource implements AutoCloseable {
         return restorable().filter(CatalogueEntry::hasFiles).toList();
     }
 
+    /** A backup to restore, and the point up to which later changes are applied to it. */
+    record Choice(CatalogueEntry entry, Optional<LogPoint> point) {
+        long revision() {
+            return point.map(at -> at.plan().revision())
+                    .orElse(manifest(entry).snapshot().bootRevision());
+        }
+
+        long highestRevision() {
+            return point.map(at -> at.plan().highestRevision()).orElse(revision());
+        }
+    }
+
+    /** Finds what the request asks for. In a bucket, the log of any node may have a point in time. */
+    Choice choose(Caller caller) throws IOException, CommandFailedException {
+        String below = named.orElse("");
+        List<ObjectPrefix> logged = catalogue.logs().stream()
+                .filter(prefix -> prefix.value().startsWith(below))
+                .toList();
+        if (request.point().isEmpty()) {
+            if (!logged.isEmpty()) {
+                caller.note(BackupFinder.LOG_NOTE);
+            }
+            return new Choice(chosen(), Optional.empty());
+        }
+        if (logged.isEmpty()) {
+            throw new LogException(
+                    LogException.Reason.NOT_RESTORABLE,
+                    directory.resolve(below)
+                            + " is not a directory with a change log; pass one with --from, or restore a full backup");
+        }
+        RestorePoint point = request.point().get().toPoint();
+        if (point instanceof RestorePoint.AtEnd) {
+            // The end of an etcd that came back empty is as doubtful as its latest backup.
+            CatalogueEntry _ = chosen();
+        }
+        var logs = new ArrayList<ChangeLog>();
+        for (ObjectPrefix prefix : logged) {
+            logs.add(keys.log(store, prefix));
+        }
+        LogPoint found = LogPoint.find(
+                logs,
+                restorable()
+                        .filter(entry -> entry.key().value().startsWith(below))
+                        .toList(),
+                point,
+                caller);
+        return new Choice(found.plan().base(), Optional.of(found));
+    }
+
     /** Returns the backup that the request names, or else the newest. */
-    CatalogueEntry chosen() throws IOException, CommandFailedException {
+    private CatalogueEntry chosen() throws IOException, CommandFailedException {
         if (named.isPresent() && !named.get().endsWith("/")) {
             return byKey(named.get());
         }
@@ -188,7 +242,7 @@ final class BackupSource implements AutoCloseable {
 
     SnapshotSource source(CatalogueEntry entry, Caller caller) throws IOException {
         return TicketSource.of(
-                new BackupFinder.OpenBackup(store, entry, manifest(entry)),
+                new BackupFinder.OpenBackup(store, entry, manifest(entry), false),
                 directory,
                 keys.dataKey(manifest(entry)),
                 caller);

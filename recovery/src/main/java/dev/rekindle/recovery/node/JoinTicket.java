@@ -2,11 +2,13 @@ package dev.rekindle.recovery.node;
 
 import dev.rekindle.common.text.ShellWord;
 import dev.rekindle.localize.failure.UsageException;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.request.MemberPlan;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.zip.CRC32;
 
 /**
@@ -68,6 +70,16 @@ record JoinTicket(String token, String sha256, long size, long revision, long bu
         var crc = new CRC32();
         crc.update(text.getBytes(StandardCharsets.UTF_8));
         return Long.toHexString(crc.getValue());
+    }
+
+    Expectations expectations() {
+        return new Expectations(
+                OptionalLong.of(size),
+                Optional.of(sha256),
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                OptionalLong.empty());
     }
 
     Peer first() {

@@ -54,7 +54,7 @@ public record NodeCommands(NodeRoot root, NodeUser user, Duration timeout, Strin
             NodeRequest request = given.or(() -> interrupted.map(Journal::request))
                     .orElseThrow(() -> ErrorReport.usage(
                                     "no restore of this node was interrupted, and no backup is named",
-                                    "pass --latest, --from or --join")
+                                    "pass --latest, --at, --from or --join")
                             .asException());
             Optional<Journal> same =
                     interrupted.filter(journal -> journal.request().equals(request));
@@ -68,7 +68,7 @@ public record NodeCommands(NodeRoot root, NodeUser user, Duration timeout, Strin
                         : NodeOutcome.DRY_RUN;
             }
             boolean isRejoin = given.isEmpty() && same.orElseThrow().role() == Journal.Role.REJOIN;
-            return run(session, request, isRejoin);
+            return run(session, same.map(Journal::request).orElse(request), isRejoin);
         }
     }
 
@@ -116,7 +116,7 @@ public record NodeCommands(NodeRoot root, NodeUser user, Duration timeout, Strin
                     .toAbsolutePath()
                     .normalize();
             return Optional.of(
-                    new OwnRestore(backups, backups.chosen(), target).write(distribution.orElseThrow(), user));
+                    new OwnRestore(backups, backups.choose(user), target).write(distribution.orElseThrow(), user));
         }
     }
 

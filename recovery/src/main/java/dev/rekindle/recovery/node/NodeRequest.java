@@ -4,6 +4,7 @@ import dev.rekindle.common.keys.RecoveryFile;
 import dev.rekindle.common.text.ShellWord;
 import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.recovery.lookup.KeyFiles;
+import dev.rekindle.recovery.lookup.TypedPoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
  * @param name of a new machine; by default its host name
  * @param address of a new machine; by default the one that leads to the old members
  * @param replaced a lost member whose place a new machine takes
+ * @param point up to which recorded changes are applied
  */
 public record NodeRequest(
         Optional<String> from,
@@ -29,7 +31,8 @@ public record NodeRequest(
         boolean onlyThisNode,
         Optional<String> name,
         Optional<String> address,
-        Optional<String> replaced) {
+        Optional<String> replaced,
+        Optional<TypedPoint> point) {
     public NodeRequest {
         verifyKeys = List.copyOf(verifyKeys);
         decryptKeys = List.copyOf(decryptKeys);

@@ -62,6 +62,11 @@ final class NodeState implements AutoCloseable {
         return DurableFiles.privateDirectory(directory.resolve("work"));
     }
 
+    /** Returns where the snapshot of a point in time is kept, so that the other nodes get the same bytes after an interruption too. */
+    Path builtSnapshot(JoinTicket ticket) throws IOException {
+        return work().resolve(ticket.token() + ".db");
+    }
+
     /** Returns all journals, newest first. */
     List<Journal> journals() throws IOException {
         List<Journal> journals = new ArrayList<>();

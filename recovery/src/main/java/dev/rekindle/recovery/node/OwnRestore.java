@@ -14,6 +14,7 @@ import dev.rekindle.recovery.controlplane.DurableFiles;
 import dev.rekindle.recovery.controlplane.FileArchive;
 import dev.rekindle.recovery.controlplane.NodeRoot;
 import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.lookup.LogPoint;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -33,7 +34,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Writes what a distribution's own restore expects, and returns its commands. Rekindle stops nothing there. */
-record OwnRestore(BackupSource backups, CatalogueEntry entry, Path directory) {
+record OwnRestore(BackupSource backups, BackupSource.Choice choice, Path directory) {
     private static final DateTimeFormatter OPENSHIFT_TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd_HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final String K0S_DATA = "/var/lib/k0s";
@@ -45,6 +46,7 @@ record OwnRestore(BackupSource backups, CatalogueEntry entry, Path directory) {
                     directory + " is not empty, and a restore could take the wrong file from it",
                     "name another directory with --write-to");
         }
+        CatalogueEntry entry = choice.entry();
         var files = entry.hasFiles() ? FileArchive.parse(backups.files(entry)) : new FileArchive(new TreeMap<>());
         if (!entry.hasFiles() && (distribution == Distribution.OPENSHIFT || distribution == Distribution.K0S)) {
             throw Refusals.refused(
@@ -54,10 +56,14 @@ record OwnRestore(BackupSource backups, CatalogueEntry entry, Path directory) {
         }
         Path staged = DurableFiles.privateDirectory(directory).resolve(".rekindle-snapshot");
         try {
-            backups.download(entry, staged);
+            if (choice.point().isPresent()) {
+                choice.point().get().build(staged).result().notes().forEach(note -> user.note("note: " + note));
+            } else {
+                backups.download(entry, staged);
+            }
             if (!user.confirms(
-                    List.of("Write " + backups.url(entry) + ", which is verified, to " + directory
-                            + " for the restore of " + distribution + "."),
+                    List.of("Write " + choice.point().map(LogPoint::describe).orElse(backups.url(entry))
+                            + ", which is verified, to " + directory + " for the restore of " + distribution + "."),
                     NodeUser.Consent.NONE)) {
                 return NodeOutcome.DRY_RUN;
             }
@@ -90,14 +96,14 @@ record OwnRestore(BackupSource backups, CatalogueEntry entry, Path directory) {
 
     /** Writes the bump into the snapshot, since most of these restores have none. They check its trailing SHA-256. */
     private void bumpRevision(Path snapshot) throws IOException {
-        long revision = BackupSource.manifest(entry).snapshot().bootRevision();
+        long revision = choice.revision();
         long highest = backups.memberships().stream()
                 .mapToLong(ClusterSituation.Membership::revision)
-                .reduce(revision, Math::max);
+                .reduce(choice.highestRevision(), Math::max);
         DatabaseEdit edit;
         try (BboltFile database = BboltFile.open(snapshot)) {
             edit = RestoredDatabase.bump(
-                    database, new RevisionBump(SnapshotRestore.bumpedRevision(highest, entry) - revision));
+                    database, new RevisionBump(SnapshotRestore.bumpedRevision(highest, choice.entry()) - revision));
         }
         try (DiskFile file = new PosixDisk().open(snapshot)) {
             for (DatabaseWrite write : edit.writes()) {
@@ -138,7 +144,7 @@ record OwnRestore(BackupSource backups, CatalogueEntry entry, Path directory) {
     }
 
     private List<String> openShift(Path staged, FileArchive files) throws IOException {
-        String time = OPENSHIFT_TIME.format(entry.time());
+        String time = OPENSHIFT_TIME.format(choice.entry().time());
         byte[] resources = files.renamed(path ->
                         below("/etc/kubernetes", path).filter(rest -> rest.startsWith("/static-pod-resources/")))
                 .toBytes();

@@ -6,6 +6,8 @@ import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.recovery.controlplane.LocalEtcd;
 import dev.rekindle.recovery.failure.CommandFailedException;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,6 +46,16 @@ record RestoreCompletion(Session session) {
         return journal.in(phase);
     }
 
+    private SnapshotServer.Opener snapshot(Journal journal, BackupSource backups)
+            throws IOException, CommandFailedException {
+        if (journal.request().point().isPresent()) {
+            Path built = session.state().builtSnapshot(journal.joinTicket()).toRealPath();
+            return () -> Files.newInputStream(built);
+        }
+        CatalogueEntry entry = backups.byKey(journal.backup().orElseThrow());
+        return () -> backups.read(entry);
+    }
+
     /** Gives the snapshot to the other members until enough of them run for a quorum with this one. */
     private void serveOthers(Journal journal)
             throws IOException, RestoreException, CommandFailedException, InterruptedException {
@@ -61,9 +73,9 @@ record RestoreCompletion(Session session) {
                 new Components(session).stop(journal.target());
             }
             try (BackupSource backups = BackupSource.open(session.root(), journal.request(), session.user())) {
-                CatalogueEntry entry = backups.byKey(journal.backup().orElseThrow());
+
                 try (var _ = new SnapshotServer(
-                        probe.clientEndpoint(ticket.first()), etcd.peerTls(), ticket, () -> backups.read(entry))) {
+                        probe.clientEndpoint(ticket.first()), etcd.peerTls(), ticket, snapshot(journal, backups))) {
                     session.user()
                             .note("this node is restored. Leave this command running, and run this on "
                                     + Peer.names(others) + ":");

@@ -3,12 +3,15 @@ package dev.rekindle.recovery.node;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.manifest.ControlPlane;
 import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.backup.replay.ReplayResult;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.request.Acceptance;
 import dev.rekindle.localize.request.Content;
 import dev.rekindle.localize.request.Expectations;
+import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.SnapshotSource;
+import dev.rekindle.recovery.controlplane.DurableFiles;
 import dev.rekindle.recovery.controlplane.FileArchive;
 import dev.rekindle.recovery.controlplane.NodeRoot;
 import dev.rekindle.recovery.controlplane.StaticPod;
@@ -16,6 +19,7 @@ import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.recovery.lookup.TicketSource;
 import dev.rekindle.snapshot.TrailerPolicy;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -40,14 +44,41 @@ record SnapshotRestore(
     Optional<Journal> begin(Optional<Journal> interrupted)
             throws IOException, RestoreException, CommandFailedException, InterruptedException {
         refuseIfOthersServe(interrupted.isPresent());
-        CatalogueEntry entry = backups.chosen();
+        BackupSource.Choice choice = backups.choose(session.user());
+        if (choice.point().isEmpty()) {
+            return begin(interrupted, choice, Optional.empty());
+        }
+        session.user().note("building " + choice.point().get().describe());
+        Path scratch = builtFile().resolveSibling("");
+        new PosixDisk().deleteTree(scratch);
+        try {
+            DurableFiles.privateDirectory(scratch);
+            return begin(
+                    interrupted,
+                    choice,
+                    Optional.of(choice.point().get().build(builtFile()).result()));
+        } finally {
+            new PosixDisk().deleteTree(scratch);
+        }
+    }
+
+    private Path builtFile() throws IOException {
+        return session.state().work().resolve("replay/snapshot.db");
+    }
+
+    private Optional<Journal> begin(
+            Optional<Journal> interrupted, BackupSource.Choice choice, Optional<ReplayResult> built)
+            throws IOException, RestoreException, CommandFailedException, InterruptedException {
+        CatalogueEntry entry = choice.entry();
         Manifest manifest = BackupSource.manifest(entry);
-        long revision = manifest.snapshot().bootRevision();
-        long bumped = bumpedRevision(cluster.highestRevision(), entry);
+        long revision = choice.revision();
+        long bumped = bumpedRevision(Math.max(cluster.highestRevision(), choice.highestRevision()), entry);
         var ticket = new JoinTicket(
                 Machine.newToken(),
-                manifest.plain().sha256(),
-                manifest.plain().size(),
+                built.map(result -> result.report().sha256())
+                        .orElse(manifest.plain().sha256()),
+                built.map(result -> result.report().size())
+                        .orElse(manifest.plain().size()),
                 bumped,
                 bumped - revision,
                 newMembers());
@@ -64,22 +95,26 @@ record SnapshotRestore(
                         .isPresent()
                 && interrupted.filter(old -> old.request().equals(request)).isEmpty();
         Optional<NodeRoot> saved = savedFiles(entry);
-        session.user().note("verifying and staging " + backups.url(entry));
-        return replace(
-                journal, backups.source(entry, session.user()), TicketSource.expectations(manifest), saved, checked -> {
-                    List<String> plan = new ArrayList<>(describe(entry));
-                    plan.addAll(checked);
-                    plan.addAll(describe(ticket));
-                    if (!session.user()
-                            .confirms(plan, isRollback ? NodeUser.Consent.ROLL_BACK : NodeUser.Consent.PROCEED)) {
-                        return false;
-                    }
-                    Optional<MemberState> newer = cluster.newerThan(revision);
-                    if (newer.isPresent()) {
-                        new NodeBackups(session).saveNewerData(probe, newer.get());
-                    }
-                    return true;
-                });
+        session.user().note("verifying and staging " + (built.isPresent() ? "it" : backups.url(entry)));
+        SnapshotSource source = built.isPresent() ? new FileSource(builtFile()) : backups.source(entry, session.user());
+        Expectations expectations = built.isPresent() ? ticket.expectations() : TicketSource.expectations(manifest);
+        return replace(journal, source, expectations, saved, checked -> {
+            List<String> plan = new ArrayList<>(describe(choice));
+            built.ifPresent(result -> result.notes().forEach(note -> plan.add("Note: " + note + ".")));
+            plan.addAll(checked);
+            plan.addAll(describe(ticket));
+            if (!session.user().confirms(plan, isRollback ? NodeUser.Consent.ROLL_BACK : NodeUser.Consent.PROCEED)) {
+                return false;
+            }
+            if (built.isPresent()) {
+                DurableFiles.rename(builtFile(), session.state().builtSnapshot(ticket));
+            }
+            Optional<MemberState> newer = cluster.newerThan(revision);
+            if (newer.isPresent()) {
+                new NodeBackups(session).saveNewerData(probe, newer.get());
+            }
+            return true;
+        });
     }
 
     /** Returns the journal of the replaced member, or empty after a dry run. */
@@ -102,16 +137,9 @@ record SnapshotRestore(
                 Optional.empty(),
                 ticket.members(),
                 clusterId);
-        var expectations = new Expectations(
-                OptionalLong.of(ticket.size()),
-                Optional.of(ticket.sha256()),
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                OptionalLong.empty());
         var source = new SnapshotServer.Download(probe.https(), probe.clientEndpoint(ticket.first()), ticket.size());
         session.user().note("verifying and staging " + source.describe());
-        return replace(journal, source, expectations, Optional.empty(), checked -> {
+        return replace(journal, source, ticket.expectations(), Optional.empty(), checked -> {
             List<String> plan = new ArrayList<>(List.of(
                     "Join the restore that " + ticket.first().name() + " has begun, at revision "
                             + (ticket.revision() - ticket.bump()) + ". Later writes are lost.",
@@ -235,18 +263,22 @@ record SnapshotRestore(
         return Optional.of(root);
     }
 
-    private List<String> describe(CatalogueEntry entry) throws IOException {
+    private List<String> describe(BackupSource.Choice choice) throws IOException {
+        CatalogueEntry entry = choice.entry();
         Manifest manifest = BackupSource.manifest(entry);
-        long revision = manifest.snapshot().bootRevision();
-        Duration age = age(entry);
+        long revision = choice.revision();
+        Instant time = choice.point().map(at -> at.plan().time()).orElse(entry.time());
+        Duration age = age(time);
         String count = cluster.newerThan(revision)
                 .filter(member ->
                         member.isOf(Long.parseUnsignedLong(manifest.source().clusterId(), 16)))
                 .map(member -> ": " + (member.revision() - revision) + " revisions")
                 .orElse("");
         List<String> plan = new ArrayList<>(List.of(
-                "Restore " + backups.url(entry) + ", which is verified.",
-                "It was taken at " + entry.time().truncatedTo(ChronoUnit.SECONDS) + ", "
+                "Restore " + backups.url(entry) + (choice.point().isPresent() ? " with later changes" : "")
+                        + ", which is verified.",
+                (choice.point().isPresent() ? "That is the state at " : "It was taken at ")
+                        + time.truncatedTo(ChronoUnit.SECONDS) + ", "
                         + (age.toHours() == 0 ? "" : age.toHours() + " h ") + age.toMinutesPart()
                         + " min ago, at revision " + revision + ". Later writes are lost" + count + ".",
                 "Now: " + cluster.describe() + "."));
@@ -282,11 +314,11 @@ record SnapshotRestore(
 
     /** The age stands in for the revisions of an earlier restore that left no backup: no etcd averages 1,000 writes a second. */
     static long bumpedRevision(long highest, CatalogueEntry entry) {
-        return highest + BUMP + age(entry).toMillis();
+        return highest + BUMP + age(entry.time()).toMillis();
     }
 
-    private static Duration age(CatalogueEntry entry) {
-        Duration age = Duration.between(entry.time(), Instant.now());
+    private static Duration age(Instant time) {
+        Duration age = Duration.between(time, Instant.now());
         return age.isNegative() ? Duration.ZERO : age;
     }
 }

@@ -1,0 +1,154 @@
+package dev.rekindle.cli.store;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.rekindle.backup.catalogue.Catalogue;
+import dev.rekindle.backup.catalogue.CatalogueReader;
+import dev.rekindle.backup.log.Change;
+import dev.rekindle.backup.log.LogIndex;
+import dev.rekindle.backup.log.StoredSegment;
+import dev.rekindle.cli.snapshot.PointOptions;
+import dev.rekindle.cli.terminal.CommandOutput;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.Printable;
+import dev.rekindle.cli.terminal.Subcommand;
+import dev.rekindle.cli.terminal.Table;
+import dev.rekindle.cli.terminal.Table.Column;
+import dev.rekindle.cli.terminal.TextOutput;
+import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.recovery.lookup.ChangeHistory;
+import dev.rekindle.recovery.lookup.LogPoint;
+import dev.rekindle.recovery.lookup.Stores;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code rekindle log}. */
+@Command(
+        name = "log",
+        header = "Lists the changes that a continuous backup has recorded.",
+        description = {
+            "Oldest first, and never with values. TIME is the last recorded time before the change, usually less than a second earlier. To restore the state just before a change, pass its TIME to restore --at, or its REVISION minus 1 to --at-revision."
+        },
+        footer = {
+            "  rekindle log s3://backups/live/ --since 14:00 --prefix /registry/namespaces/",
+            "  rekindle log s3://backups/live/ -o json"
+        })
+final class LogCommand implements Subcommand {
+    @Parameters(paramLabel = "URL", description = "The backup directory: s3://…, gs://… or file:///….")
+    private String url = "";
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description =
+                    "Start at this time, such as 14:00, 2026-12-26T13:00:00Z or '5m ago'. The default zone is this machine's.")
+    private Optional<String> since = Optional.empty();
+
+    @Option(names = "--until", paramLabel = "TIME", description = "End at this time.")
+    private Optional<String> until = Optional.empty();
+
+    @Option(
+            names = "--prefix",
+            paramLabel = "KEY",
+            description = "List only keys that start with this, as they are printed.")
+    private String prefix = "";
+
+    @Mixin
+    private final TrustOptions trust = new TrustOptions();
+
+    @Mixin
+    private final DecryptKeyOptions keys = new DecryptKeyOptions();
+
+    @Override
+    public void run(Console console) throws Exception {
+        Instant from = PointOptions.time("--since", since, console).orElse(Instant.MIN);
+        Instant to = PointOptions.time("--until", until, console).orElse(Instant.MAX);
+        if (from.isAfter(to)) {
+            throw ErrorReport.usage("--since is after --until", "swap them, or add the date")
+                    .asException();
+        }
+        try (ObjectStore store = Stores.openDirectory(StoreArgument.parse(url), console)) {
+            Catalogue catalogue = new CatalogueReader(store, trust.verifier()).read(ObjectPrefix.ROOT);
+            LogIndex index = LogIndex.of(trust.and(keys).log(store, LogPoint.onlyLog(catalogue)), catalogue.entries());
+            if (index.segments().isEmpty()) {
+                throw ErrorReport.of(
+                                ExitCode.ENVIRONMENT,
+                                "SourceNotFound",
+                                store.location()
+                                        + " has no change log; check the path, or record one with rekindle keep --continuous")
+                        .asException();
+            }
+            if (index.runs().isEmpty()) {
+                // No segment can be trusted, and this says why.
+                StoredSegment _ = index.log().header(index.segments().getFirst());
+            }
+            index.window().gaps().stream()
+                    .filter(gap -> !gap.to().isBefore(from) && !gap.from().isAfter(to))
+                    .forEach(gap ->
+                            console.note("warning: gap from " + gap.from() + " to " + gap.to() + ": " + gap.cause()));
+            console.result(new Changes(new ChangeHistory(index, from, to), prefix));
+        }
+    }
+
+    private record Changes(ChangeHistory history, String prefix) implements CommandOutput {
+        private interface RowWriter {
+            void write(String timeline, String time, long revision, String operation, String key) throws IOException;
+        }
+
+        private void forEach(RowWriter rows) throws IOException {
+            history.forEach((timeline, before, revision) -> {
+                for (Change change : revision.changes()) {
+                    String key = Printable.escape(change.keyValue().keyBytes());
+                    if (key.startsWith(prefix)) {
+                        rows.write(
+                                timeline,
+                                before.toString(),
+                                revision.number(),
+                                change.deletion() ? "delete" : "put",
+                                key);
+                    }
+                }
+            });
+        }
+
+        @Override
+        public void writeText(TextOutput out) throws IOException {
+            var table = new Table(
+                    out, Column.left("TIME"), Column.right("REVISION"), Column.left("OPERATION"), Column.left("KEY"));
+            forEach((_, time, revision, operation, key) -> table.row(time, Long.toString(revision), operation, key));
+            table.end();
+        }
+
+        @Override
+        public void writeJson(JsonGenerator json) throws IOException {
+            forEach((timeline, time, revision, operation, key) -> {
+                start(json);
+                json.writeStartObject();
+                json.writeStringField("time", time);
+                json.writeStringField("timeline", timeline);
+                json.writeNumberField("revision", revision);
+                json.writeStringField("operation", operation);
+                json.writeStringField("key", key);
+                json.writeEndObject();
+            });
+            start(json);
+            json.writeEndArray();
+            json.writeEndObject();
+        }
+
+        /** Starts late, so that stdout is still free for the error about a missing key. */
+        private static void start(JsonGenerator json) throws IOException {
+            if (json.getOutputContext().inRoot()) {
+                json.writeStartObject();
+                json.writeArrayFieldStart("changes");
+            }
+        }
+    }
+}

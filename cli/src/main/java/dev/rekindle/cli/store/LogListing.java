@@ -1,0 +1,58 @@
+package dev.rekindle.cli.store;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rekindle.backup.catalogue.Catalogue;
+import dev.rekindle.backup.log.ChangeLog;
+import dev.rekindle.backup.log.LogIndex;
+import dev.rekindle.backup.log.RestoreWindow;
+import dev.rekindle.backup.manifest.ManifestJson;
+import dev.rekindle.cli.terminal.CommandOutput;
+import dev.rekindle.cli.terminal.Printable;
+import dev.rekindle.cli.terminal.TextOutput;
+import dev.rekindle.common.text.ByteSize;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * What {@code list} says about one change log.
+ *
+ * @param failure why the log could not be read, which must not hide the backups
+ */
+record LogListing(ChangeLog log, RestoreWindow window, Optional<String> failure) implements CommandOutput {
+    static LogListing read(ChangeLog log, Catalogue catalogue) {
+        try {
+            return new LogListing(log, LogIndex.of(log, catalogue.entries()).window(), Optional.empty());
+        } catch (IOException e) {
+            return new LogListing(log, RestoreWindow.EMPTY, Optional.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    @Override
+    public void writeText(TextOutput out) throws IOException {
+        out.line("");
+        out.line("change log of " + log.location() + ": "
+                + failure.map(why -> "NOT CHECKED: " + why)
+                        .orElse(window.segments() + " segments, " + ByteSize.of(window.bytes())));
+        // A line starts with its times, so text order is time order.
+        var lines = new TreeSet<String>();
+        window.ranges()
+                .forEach(range -> lines.add(range.from() + " to " + range.to() + "  restorable: revisions "
+                        + range.firstRevision() + " to " + range.lastRevision() + ", timeline " + range.timeline()));
+        window.gaps().forEach(gap -> lines.add(gap.from() + " to " + gap.to() + "  GAP: " + gap.cause()));
+        for (String line : lines) {
+            out.line("  " + Printable.sanitize(line));
+        }
+    }
+
+    @Override
+    public void writeJson(JsonGenerator json) throws IOException {
+        JsonMapper mapper = ManifestJson.newMapper();
+        ObjectNode fields = mapper.valueToTree(window);
+        fields.put("directory", log.directory().value());
+        failure.ifPresent(why -> fields.put("failure", why));
+        mapper.writeTree(json, fields);
+    }
+}

@@ -1,0 +1,59 @@
+package dev.rekindle.cli.store;
+
+import dev.rekindle.backup.BackupKeys;
+import dev.rekindle.backup.catalogue.Catalogue;
+import dev.rekindle.backup.encoding.EncodingException;
+import dev.rekindle.backup.log.ChangeLog;
+import dev.rekindle.backup.log.LogCheck;
+import dev.rekindle.backup.log.LogException;
+import dev.rekindle.backup.log.LogIndex;
+import dev.rekindle.backup.log.RestoreWindow;
+import dev.rekindle.backup.log.SegmentRun;
+import dev.rekindle.cli.store.BackupVerdict.Validity;
+import dev.rekindle.objectstore.ObjectStoreException;
+import java.io.IOException;
+import java.util.List;
+
+/** Verifies a change log. A gap in the recording is reported, but is not damage. */
+final class LogVerdict {
+    private LogVerdict() {}
+
+    /** @param deep whether to read every segment, and not only the names and a few headers */
+    static BackupVerdict of(ChangeLog log, Catalogue catalogue, boolean deep) throws IOException {
+        String key = BackupKeys.logOf(log.directory()).value();
+        try {
+            LogIndex index = LogIndex.of(log, catalogue.entries());
+            RestoreWindow window = index.window();
+            String detail = window.segments() + " segments, "
+                    + window.last()
+                            .map(range -> "restorable until " + range.to())
+                            .orElse("nothing restorable") + ", gaps: "
+                    + window.gaps().size();
+            if (!deep && looksComplete(index)) {
+                return new BackupVerdict(key, Validity.VALID, detail + "; no hole in their numbers; not read");
+            }
+            LogCheck check = LogCheck.of(log);
+            if (!check.problems().isEmpty()) {
+                int more = check.problems().size() - 1;
+                return new BackupVerdict(
+                        key,
+                        Validity.INVALID,
+                        check.problems().getFirst() + (more > 0 ? " (and " + more + " more)" : ""));
+            }
+            return deep && check.notDecoded() > 0
+                    ? new BackupVerdict(key, Validity.NO_DECRYPTION_KEY, detail + "; chain verified, but not decrypted")
+                    : new BackupVerdict(key, Validity.VALID, detail + "; chain and every byte verified");
+        } catch (EncodingException e) {
+            return BackupVerdict.undecodable(key, e);
+        } catch (LogException | ObjectStoreException e) {
+            return BackupVerdict.unreadable(key, e);
+        }
+    }
+
+    private static boolean looksComplete(LogIndex index) throws IOException {
+        List<SegmentRun> runs = index.runs();
+        return runs.stream().mapToInt(run -> run.segments().size()).sum()
+                        == index.segments().size()
+                && runs.stream().skip(1).allMatch(run -> run.first().id().sequence() == 1);
+    }
+}

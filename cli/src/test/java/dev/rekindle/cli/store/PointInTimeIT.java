@@ -1,0 +1,299 @@
+package dev.rekindle.cli.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rekindle.backup.encoding.Compression;
+import dev.rekindle.backup.encoding.ObjectEncoding;
+import dev.rekindle.backup.encoding.RecipientKey;
+import dev.rekindle.backup.encoding.Recipients;
+import dev.rekindle.backup.etcd.ConnectionOptions;
+import dev.rekindle.backup.log.ChangeLog;
+import dev.rekindle.backup.manifest.ManifestSigner;
+import dev.rekindle.cli.CommandLineRun;
+import dev.rekindle.cli.drill.StoreFixture;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.recovery.drill.DrillRecorder;
+import dev.rekindle.testing.EtcdKeyValue;
+import dev.rekindle.testing.EtcdProcess;
+import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Etcdutl;
+import dev.rekindle.testing.Sampled;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Reads the encrypted and signed log of a real etcd: a backup, two writes, a quiet second, a mass deletion, another backup. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PointInTimeIT {
+    private static final String SECRET = "a-secret-value";
+
+    @TempDir
+    private Path directory;
+
+    private Path shared = Path.of("");
+    private String url = "";
+    private Instant second = Instant.EPOCH;
+    private long deletion;
+    private List<EtcdKeyValue> before = List.of();
+
+    @BeforeAll
+    void recordAnAccident(@TempDir Path temporary) throws Exception {
+        shared = temporary;
+        url = Files.createDirectory(shared.resolve("store")).toUri().toString();
+        for (String name : List.of("a", "b", "sign", "other")) {
+            CommandLineRun.of(
+                            "key",
+                            "generate",
+                            "--signing=" + (name.length() > 1),
+                            "--private",
+                            key(name + ".key"),
+                            "--public",
+                            key(name + ".pub"))
+                    .orFail();
+        }
+        var encoding = new ObjectEncoding(
+                Compression.GZIP,
+                Optional.of(new Recipients(List.of(RecipientKey.read(key("a.pub")), RecipientKey.read(key("b.pub"))))));
+        try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
+                ObjectStore store = StoreUrl.parse(url).openDirectory(Map.of());
+                var recorder = new DrillRecorder(
+                        new ChangeLog(store, ObjectPrefix.ROOT),
+                        encoding,
+                        Optional.of(ManifestSigner.of(key("sign.key"))),
+                        etcd.clientUrl(),
+                        ConnectionOptions.DEFAULTS)) {
+            etcd.api().put("/keys/a", "old");
+            recorder.takeBase(() -> backUp(etcd, "first"));
+            etcd.api().put("/keys/a", SECRET);
+            etcd.api().put("/keys/b\n", SECRET);
+            before = etcd.api().list("/");
+            second = recorder.awaitSecond();
+            etcd.api().deletePrefix("/keys/");
+            deletion = etcd.api().revision();
+            backUp(etcd, "second");
+            etcd.api().put("/later", SECRET);
+            recorder.awaitMark(Instant.now());
+        }
+    }
+
+    @Test
+    void restoresToTheTimeThatLogPrints() {
+        assertThat(run("log", url).orFail().out())
+                .contains("put", "delete", "/later")
+                .doesNotContain(SECRET, "b\n");
+        assertThat(json("log", url, "--until", second.minusSeconds(3600)).path("changes"))
+                .isEmpty();
+        JsonNode changes = json("log", url, "--since", second.plusMillis(1), "--prefix", "/keys/")
+                .path("changes");
+        assertThat(changes.findValuesAsText("operation")).containsExactly("delete", "delete");
+
+        CommandLineRun restored = restore("--at", changes.at("/0/time").asText(), "--restore-id", "once")
+                .orFail();
+
+        assertThat(restored.err()).containsPattern("--at is .* [-+]\\d\\d:\\d\\d");
+        assertThat(restored.out()).contains("2 changes", "users and roles");
+        assertThat(data().toFile().list()).containsExactly("member");
+        assertServesTheEarlierKeys();
+        // A repeated run succeeds even when its time has left the window.
+        assertThat(restore("--at", "9h ago", "--restore-id", "once").orFail().out())
+                .contains("already restored");
+        assertThat(restore("--at", "end").exit()).isEqualTo(30);
+    }
+
+    @Test
+    void buildsAFileForEtcdutl() {
+        Path file = directory.resolve("built.db");
+        run("snapshot", "build", url, file, "--at-revision", deletion - 1).orFail();
+
+        assertThat(run("snapshot", "build", url, file).exit()).isEqualTo(30);
+        assertThat(directory.toFile().list()).containsExactly("built.db");
+        Etcdutl.of(EtcdVersion.V3_6)
+                .run("snapshot", "restore", file.toString(), "--data-dir", data().toString())
+                .orFail();
+        assertServesTheEarlierKeys();
+    }
+
+    @Test
+    void pointsToNewerChangesAndToTheRevisionForOtherMembers() {
+        assertThat(restore().orFail().err()).contains("--at end");
+        String timeline = CommandLineRun.inJson("list", url)
+                .orFail()
+                .json()
+                .at("/logs/0/ranges/0/timeline")
+                .asText();
+        assertThat(restore(
+                                "--at",
+                                "end",
+                                "--existing-data",
+                                "archive",
+                                "--initial-cluster",
+                                "default=http://localhost:2380,b=http://localhost:2381")
+                        .orFail()
+                        .out())
+                .contains("other members with --at-revision " + (deletion + 1) + " --timeline " + timeline + ",");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--at noon, is not a time",
+        "--at 2020-01-01T00:00Z, the nearest time",
+        "--at-revision 999, choose from",
+        "--at end --at-revision 3, mutually exclusive",
+        "--timeline x, requires --at-revision",
+        "--replay-increments, signs nothing",
+        "--at-revision 3 --bump-revision 3 --mark-compacted, past revision 6"
+    })
+    void refusesAndLeavesNothing(String options, String message) {
+        CommandLineRun refused = restore((Object[]) options.split(" ", -1));
+
+        assertThat(refused.err()).contains(message);
+        assertThat(refused.exit()).isEqualTo(40);
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void needsTheRightKeys() {
+        assertThat(CommandLineRun.inJson("log", url).json().at("/error/next").asText())
+                .contains("--decrypt-key");
+        assertThat(CommandLineRun.of("log", url, "--verify-key", key("other.pub"))
+                        .exit())
+                .isEqualTo(20);
+        assertThat(CommandLineRun.of("snapshot", "build", url, data()).err()).contains("--decrypt-key");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"S3", "GCS"})
+    @Sampled(oneIn = 2)
+    void restoresFromACopyInABucket(StoreFixture.Kind kind) throws IOException {
+        String bucket = StoreFixture.of(kind, directory).url();
+
+        assertThat(copy(bucket).path("logSegments").asInt()).isPositive();
+        assertThat(copy(bucket).path("logSegments").asText()).isEqualTo("0");
+        assertThat(run("verify", "--deep", bucket).orFail().out()).contains("chain and every byte verified");
+        assertThat(json("restore", "--latest", bucket, "--at", second, "--data-dir", data())
+                        .path("revision")
+                        .asLong())
+                .isEqualTo(deletion - 1);
+    }
+
+    @Test
+    void reportsADamagedAndAMissingSegment() throws IOException {
+        URI copy = directory.toUri();
+        copy(copy);
+        run("verify", copy).orFail();
+        Path segment;
+        try (Stream<Path> files = Files.walk(directory)) {
+            segment = files.filter(file -> file.toString().endsWith(".segment"))
+                    .sorted()
+                    .toList()
+                    .reversed()
+                    .get(1);
+        }
+        Files.writeString(segment, "x", StandardOpenOption.APPEND);
+        assertThat(run("verify", "--deep", copy).exit()).isEqualTo(20);
+
+        Files.delete(segment);
+        assertThat(run("verify", copy).exit()).isEqualTo(20);
+        assertThat(CommandLineRun.of("list", copy).orFail().out()).contains("restorable", "GAP", "are missing");
+    }
+
+    @Test
+    void prunesABaseOnlyWithItsChanges() {
+        URI copy = directory.toUri();
+        copy(copy);
+        assertThat(prune("--dry-run=false").findValuesAsText("decision")).containsExactly("keep", "keep");
+        assertThat(prune("--window=1ms", "--verify-key=" + key("other.pub"))
+                        .path("logSegments")
+                        .asInt())
+                .isZero();
+
+        JsonNode planned = prune("--window=1ms", "--dry-run");
+        JsonNode pruned = prune("--window=1ms");
+
+        assertThat(planned.findValuesAsText("decision")).containsExactly("keep", "remove");
+        assertThat(pruned.findValuesAsText("outcome")).containsExactly("removed");
+        assertThat(pruned.path("logSegments").asInt()).isPositive();
+        assertThat(json("snapshot", "build", copy, data()).path("revision").asLong())
+                .isEqualTo(deletion + 1);
+    }
+
+    private JsonNode prune(Object... options) {
+        return CommandLineRun.inJson(
+                        join(new Object[] {"prune", directory.toUri(), "--keep-last=1", "--min-age=0"}, options))
+                .orFail()
+                .json();
+    }
+
+    private JsonNode copy(Object to) {
+        return CommandLineRun.inJson("copy", url, to, "--verify-key", key("sign.pub"), "--sign-key", key("sign.key"))
+                .orFail()
+                .json();
+    }
+
+    private CommandLineRun backUp(EtcdProcess etcd, String name) {
+        return CommandLineRun.of(
+                        "backup",
+                        "--endpoints",
+                        etcd.clientUrl(),
+                        "--to",
+                        url,
+                        "--name",
+                        name,
+                        "--compress",
+                        "--sign-key",
+                        key("sign.key"),
+                        "--recipient",
+                        key("a.pub"),
+                        "--recipient",
+                        key("b.pub"))
+                .orFail();
+    }
+
+    private void assertServesTheEarlierKeys() {
+        try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).dataDir(data()).start()) {
+            assertThat(etcd.api().list("/")).isEqualTo(before);
+        }
+    }
+
+    private CommandLineRun restore(Object... options) {
+        return run(join(new Object[] {"restore", "--latest", url, "--data-dir", data()}, options));
+    }
+
+    private JsonNode json(Object... words) {
+        return run(join(words, "-o", "json")).orFail().json();
+    }
+
+    private CommandLineRun run(Object... words) {
+        return CommandLineRun.of(join(words, "--verify-key", key("sign.pub"), "--decrypt-key", key("b.key")));
+    }
+
+    private static Object[] join(Object[] first, Object... more) {
+        return Stream.concat(Stream.of(first), Stream.of(more)).toArray();
+    }
+
+    private Path key(String name) {
+        return shared.resolve(name);
+    }
+
+    private Path data() {
+        return directory.resolve("data");
+    }
+}
