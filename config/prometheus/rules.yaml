@@ -38,6 +38,19 @@ spec:
           The newest copy of EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} in {{ $labels.destination }} is older than two intervals and an
           hour. Read the condition Copied of its newest EtcdBackup.
         runbook: docs/how-to/alerts.md#etcdbackupcopytooold
+    - alert: EtcdBackupNotRecording
+      expr: >-
+        max by (namespace, schedule, cluster) (etcd_backup_schedule_enabled == 1 and (etcd_backup_continuous_recording == 0 or
+        etcd_backup_continuous_lag_seconds > 60))
+      for: 10m
+      labels:
+        severity: warning
+      annotations:
+        summary: "The changes of {{ $labels.cluster }} are not being stored"
+        description: >-
+          The continuous backup of EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} has stopped or lags by more than a minute. Read its condition
+          Recording and status.continuous.
+        runbook: docs/how-to/alerts.md#etcdbackupnotrecording
     - alert: EtcdBackupNeverSucceeded
       expr: >-
         max by (namespace, schedule, cluster) (etcd_backup_schedule_enabled == 1 and (time() -

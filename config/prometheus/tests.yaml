@@ -653,3 +653,45 @@ tests:
   - expr: ALERTS{alertname="EtcdNodeBackupCertificatesExpiring", alertstate="firing"}
     eval_time: 25m
     exp_samples: []
+- name: EtcdBackupNotRecording fires without a recorder
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_schedule_enabled{namespace="team-a", schedule="hourly", cluster="prod"}', values: '1x15'}
+  - {series: 'etcd_backup_continuous_recording{namespace="team-a", schedule="hourly", cluster="prod"}', values: '0x15'}
+  - {series: 'etcd_backup_continuous_lag_seconds{namespace="team-a", schedule="hourly", cluster="prod"}', values: '0x15'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdBackupNotRecording", alertstate="firing"}
+    eval_time: 12m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="EtcdBackupNotRecording", alertstate="firing", severity="warning", namespace="team-a", schedule="hourly", cluster="prod"}', value: 1}
+- name: EtcdBackupNotRecording fires when reports stop
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_schedule_enabled{namespace="team-a", schedule="hourly", cluster="prod"}', values: '1x15'}
+  - {series: 'etcd_backup_continuous_recording{namespace="team-a", schedule="hourly", cluster="prod"}', values: '1x15'}
+  - {series: 'etcd_backup_continuous_lag_seconds{namespace="team-a", schedule="hourly", cluster="prod"}', values: '360+60x15'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdBackupNotRecording", alertstate="firing"}
+    eval_time: 12m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="EtcdBackupNotRecording", alertstate="firing", severity="warning", namespace="team-a", schedule="hourly", cluster="prod"}', value: 1}
+- name: EtcdBackupNotRecording is quiet after a short outage
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_schedule_enabled{namespace="team-a", schedule="hourly", cluster="prod"}', values: '1x15'}
+  - {series: 'etcd_backup_continuous_recording{namespace="team-a", schedule="hourly", cluster="prod"}', values: '0x5 1x10'}
+  - {series: 'etcd_backup_continuous_lag_seconds{namespace="team-a", schedule="hourly", cluster="prod"}', values: '0+60x5 4x10'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdBackupNotRecording", alertstate="firing"}
+    eval_time: 12m
+    exp_samples: []
+- name: EtcdBackupNotRecording is quiet while suspended
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_schedule_enabled{namespace="team-a", schedule="hourly", cluster="prod"}', values: '0x15'}
+  - {series: 'etcd_backup_continuous_recording{namespace="team-a", schedule="hourly", cluster="prod"}', values: '0x15'}
+  - {series: 'etcd_backup_continuous_lag_seconds{namespace="team-a", schedule="hourly", cluster="prod"}', values: '360+60x15'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdBackupNotRecording", alertstate="firing"}
+    eval_time: 12m
+    exp_samples: []

@@ -1,5 +1,6 @@
 package dev.rekindle.controller;
 
+import dev.rekindle.controller.continuous.Recordings;
 import dev.rekindle.controller.admission.AdmissionMonitor;
 import dev.rekindle.controller.backup.BackupReconciler;
 import dev.rekindle.controller.destination.DestinationLists;
@@ -66,7 +67,7 @@ public final class Controller implements AutoCloseable {
     }
 
     /** Components that run background work and must be closed. */
-    private record Work(BackupReconciler backups, RestoreModule restores, FinalBackups finalBackups) {}
+    private record Work(BackupReconciler backups, RestoreModule restores, FinalBackups finalBackups, Recordings recordings) {}
 
     /** Components that report on the controller, in addition to statuses and the log. */
     private record Reporters(
@@ -108,6 +109,7 @@ public final class Controller implements AutoCloseable {
         HealthServer probes = HealthServer.listen(
                 settings.probePort(), () -> isReady(operator), () -> measurements.scrape(isReady(operator)));
         operator.start();
+work.recordings().start();
         LOG.atInfo()
                 .addKeyValue("version", settings.backups().version())
                 .addKeyValue("namespace", settings.install().namespace())
@@ -172,7 +174,7 @@ public final class Controller implements AutoCloseable {
                     configure(controller);
                     GuardReconciler.configure(controller);
                 });
-        return new Work(backups, restores, FinalBackups.start(client, events, tuning.finalBackups()));
+        return new Work(backups, restores, FinalBackups.start(client, events, tuning.finalBackups()), new Recordings(client, settings.install(), watches, schedules, clock));
     }
 
     private static RestoreModule restores(
@@ -224,8 +226,10 @@ public final class Controller implements AutoCloseable {
         LOG.info("controller stopping");
         reporters.lists().close();
         reporters.admission().close();
-        work.finalBackups().close();
+        work.recordings().stop();
+work.finalBackups().close();
         work.backups().close();
+work.recordings().close();
         reporters.events().close();
         operator.stop();
         work.restores().close();

@@ -186,20 +186,8 @@ final class CopyTask extends AttemptTask {
                     "destinations " + from.name() + " and " + to.name()
                             + " are the same volume, so a copy would be lost with the backup; choose another destination");
         }
-        if (to.encoding().recipients().isPresent() && !Boolean.TRUE.equals(original.encrypted())) {
-            throw new ProblemException(
-                    Reason.BAD_REQUEST,
-                    "destination " + to.name() + " requires encryption, but a copy has the same bytes as the backup in "
-                            + from.name() + ", which is not encrypted; set encryption.recipients in " + from.name()
-                            + " too");
-        }
-        if (to.signer().isEmpty() && to.requiresSignatures()) {
-            throw new ProblemException(
-                    Reason.SIGNATURE_INVALID,
-                    "destination " + to.name()
-                            + " requires signatures but has no key to sign copies with; set signing.keySecret");
-        }
-    }
+to.requireFitForCopy(from, Boolean.TRUE.equals(original.encrypted()));
+}
 
     /**
      * Starts over after a lost attempt, or finishes its object if the store denies the deletion, as under an object

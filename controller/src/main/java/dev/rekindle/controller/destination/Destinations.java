@@ -1,5 +1,6 @@
 package dev.rekindle.controller.destination;
 
+import java.util.ArrayList;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.destination.ControlPlaneCopies;
 import dev.rekindle.api.destination.EtcdBackupDestination;
@@ -41,14 +42,12 @@ public final class Destinations {
 
     private final KubernetesClient client;
     private final Install install;
-    private final Secrets secrets;
     private final StoreConcurrencyLimiter limiter = new StoreConcurrencyLimiter(MAX_CONCURRENT_CALLS, PERMIT_TIMEOUT);
 
     /** Creates the instance. The caller closes the client. */
     public Destinations(KubernetesClient client, Install install) {
         this.client = client;
         this.install = install;
-        this.secrets = new Secrets(client);
     }
 
     /**
@@ -63,9 +62,12 @@ public final class Destinations {
 
     /** Opens a destination for writing. Rejects a store whose last probe showed that it allows overwrites. */
     public OpenDestination openToWrite(String destinationName, String forNamespace) throws ProblemException {
-        EtcdBackupDestination destination = permitted(destinationName, forNamespace);
-        requireSafe(destination);
-        return open(destination);
+        return open(writable(destinationName, forNamespace));
+}
+
+/** Makes the checks of {@link #openToWrite} without opening the destination. */
+public EtcdBackupDestination writable(String destinationName, String forNamespace) throws ProblemException {
+EtcdBackupDestination destination = permitted(destinationName, forNamespace); requireSafe(destination); return destination;
     }
 
     private static void requireSafe(EtcdBackupDestination destination) throws ProblemException {
@@ -113,11 +115,13 @@ public final class Destinations {
 
     private OpenDestination openWith(EtcdBackupDestination destination, KeyChoice choice) throws ProblemException {
         UnknownEnumValues.requireKnownSpec(destination);
+var inputs = new ArrayList<Object>(List.of(destination.getSpec(), StoreFactory.S3OptionsMapper.lacksChecksums(destination)));
+var secrets = new Secrets(client, inputs::add);
         PrivateFiles files = PrivateFiles.createIn(install.directories().work());
         try {
             OpenDestination.Keys keys = choice.read(new KeyLoader(secrets, install, files));
             ObjectStore store = new StoreFactory(secrets, install, files).store(destination);
-            return new OpenDestination(destination, store, keys, files);
+            return new OpenDestination(destination, store, keys, files, inputs);
         } catch (IllegalArgumentException e) {
             files.close();
             throw new ProblemException(

@@ -45,6 +45,7 @@ public final class OpenDestination implements AutoCloseable {
     private final ObjectStore store;
     private final Keys keys;
     private final PrivateFiles files;
+private final List<Object> inputs;
 
     /**
      * How objects are encoded, signed and checked.
@@ -63,13 +64,15 @@ public final class OpenDestination implements AutoCloseable {
         }
     }
 
-    OpenDestination(EtcdBackupDestination destination, ObjectStore store, Keys keys, PrivateFiles files) {
+    OpenDestination(EtcdBackupDestination destination, ObjectStore store, Keys keys, PrivateFiles files, List<Object> inputs) {
         this.name = destination.getMetadata().getName();
         this.exposure = DestinationExposure.of(destination);
         this.store = store;
         this.keys = keys;
-        this.files = files;
-    }
+        this.files = files; this.inputs = List.copyOf(inputs); }
+
+/** Returns whether both were opened from the same spec, Secrets and ConfigMaps. */
+public boolean isSameAs(OpenDestination other) { return inputs.equals(other.inputs); }
 
     /** Returns the name of the EtcdBackupDestination. */
     public String name() {
@@ -134,7 +137,24 @@ public final class OpenDestination implements AutoCloseable {
         }
     }
 
-    @Override
+    /** Rejects a copy into this destination that would expose the data, or could not be restored. */
+public void requireFitForCopy(OpenDestination from, boolean encrypted) throws ProblemException {
+        if (encoding().recipients().isPresent() && !encrypted) {
+            throw new ProblemException(
+                    Reason.BAD_REQUEST,
+                    "destination " + name() + " requires encryption, but a copy has the same bytes as the backup in "
+                            + from.name() + ", which is not encrypted; set encryption.recipients in " + from.name()
+                            + " too");
+        }
+        if (signer().isEmpty() && requiresSignatures()) {
+            throw new ProblemException(
+                    Reason.SIGNATURE_INVALID,
+                    "destination " + name()
+                            + " requires signatures but has no key to sign copies with; set signing.keySecret");
+        }
+    }
+
+@Override
     public void close() {
         try {
             store.close();

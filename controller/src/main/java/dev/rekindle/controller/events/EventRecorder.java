@@ -1,5 +1,7 @@
 package dev.rekindle.controller.events;
 
+import dev.rekindle.api.schedule.ContinuousReport;
+import java.util.stream.Stream;
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
@@ -91,6 +93,7 @@ public final class EventRecorder implements AutoCloseable {
         watches.schedules().addListener(of("Schedule", EtcdBackupScheduleStatus::conditions));
         watches.schedules().addListener(this::reportRepeatedFailure);
         watches.schedules().addListener(this::reportRoom);
+watches.schedules().addListener(this::reportRecording);
         watches.backups().addListener(unlessOld(of("Backup", EtcdBackupStatus::conditions)));
         watches.backups().addListener(unlessOld(of("Copy", EventRecorder::copies)));
         watches.restores().addListener(of("Restore", EtcdRestoreStatus::conditions));
@@ -106,7 +109,21 @@ public final class EventRecorder implements AutoCloseable {
         };
     }
 
-    private void reportRoom(EtcdBackupSchedule before, EtcdBackupSchedule now) {
+    /** Has a limit of its own, so that a flapping recording cannot hide a failed backup. */
+private void reportRecording(EtcdBackupSchedule before, EtcdBackupSchedule now) {
+ConditionChange.of(recording(before), recording(now))
+.filter(_ -> rateLimiter.tryAcquire(now.getMetadata().getUid() + "/recording", NONE, clock.instant()))
+.ifPresent(change -> enqueue(event("Record", now, change, ConditionChange.identity(now) + "/recording")));
+}
+
+private static List<Condition> recording(EtcdBackupSchedule schedule) {
+return Stream.ofNullable(schedule.getStatus()).flatMap(status -> status.conditions().stream())
+.filter(one -> one.type().equals(ContinuousReport.CONDITION))
+.flatMap(one -> new Conditions(NONE, 0, one.lastTransitionTime()).forReason(Reason.of(one.reason()).orElse(Reason.RETRYING), one.message()).stream())
+.toList();
+}
+
+private void reportRoom(EtcdBackupSchedule before, EtcdBackupSchedule now) {
         RoomNote.of(now)
                 .filter(note -> !RoomNote.of(before).equals(Optional.of(note)))
                 .filter(_ -> rateLimiter.tryAcquire(now.getMetadata().getUid(), NONE, clock.instant()))

@@ -1,5 +1,6 @@
 package dev.rekindle.controller.kube;
 
+import java.util.function.Consumer;
 import dev.rekindle.api.Reason;
 import dev.rekindle.common.text.UserInput;
 import dev.rekindle.controller.status.ProblemException;
@@ -20,10 +21,17 @@ public final class Secrets {
     private static final Pattern NAME = Pattern.compile("[a-z0-9][-a-z0-9.]{0,252}");
 
     private final KubernetesClient client;
+private final Consumer<String> versions;
 
     /** Creates a reader. The caller keeps ownership of the client. */
     public Secrets(KubernetesClient client) {
-        this.client = client;
+        this(client, _ -> {});
+}
+
+/** Creates a reader that reports the resource version of everything that it reads. */
+public Secrets(KubernetesClient client, Consumer<String> versions) {
+this.client = client;
+this.versions = versions;
     }
 
     /** Reads a Secret, or fails with {@code SecretNotFound}. */
@@ -37,7 +45,8 @@ public final class Secrets {
         if (found == null) {
             throw missing(place);
         }
-        return SecretValues.of(found);
+        versions.accept(found.getMetadata().getResourceVersion());
+return SecretValues.of(found);
     }
 
     /** Reads a ConfigMap, or fails with {@code SecretNotFound}. */
@@ -49,7 +58,8 @@ public final class Secrets {
         if (found == null) {
             throw missing(place);
         }
-        var values = new TreeMap<String, byte[]>();
+        versions.accept(found.getMetadata().getResourceVersion());
+var values = new TreeMap<String, byte[]>();
         Optional.ofNullable(found.getData())
                 .orElse(Map.of())
                 .forEach((key, text) -> values.put(key, text.getBytes(StandardCharsets.UTF_8)));

@@ -1,5 +1,9 @@
 package dev.rekindle.controller.metrics;
 
+import dev.rekindle.api.schedule.ContinuousReport;
+import dev.rekindle.controller.continuous.ContinuousReports;
+import java.time.Instant;
+import java.util.Objects;
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.backup.BackupTimings;
 import dev.rekindle.api.backup.EtcdBackupStatus;
@@ -37,7 +41,7 @@ final class ScheduleSamples {
     static Stream<MetricSample> of(List<ScheduleStatistics> schedules, LongestInterval intervals) {
         return schedules.stream()
                 .flatMap(facts ->
-                        Stream.of(currentSamples(facts, intervals), historySamples(facts), NodeSamples.of(facts)))
+                        Stream.of(currentSamples(facts, intervals), historySamples(facts), NodeSamples.of(facts), continuous(facts.schedule(), Instant.now())))
                 .flatMap(samples -> samples);
     }
 
@@ -84,7 +88,20 @@ final class ScheduleSamples {
                 .flatMap(samples -> samples);
     }
 
-    private static Stream<MetricSample> newest(EtcdBackupStatus status, List<String> labels) {
+    private static Stream<MetricSample> continuous(EtcdBackupSchedule schedule, Instant now) {
+if (schedule.getSpec().continuous() == null) { return Stream.empty(); }
+List<String> labels = labels(schedule);
+ContinuousReport report = schedule.getStatus() == null ? null : schedule.getStatus().continuous();
+return report == null ? Stream.of(MetricSample.of(Metric.CONTINUOUS_RECORDING, labels, false)) : Stream.of(
+MetricSample.of(Metric.CONTINUOUS_RECORDING, labels, report.recording()),
+new MetricSample(Metric.CONTINUOUS_LAG, labels, (double) ContinuousReports.lagSeconds(report, now)),
+MetricSample.of(Metric.CONTINUOUS_FIRST, labels, Optional.ofNullable(report.firstRestorableTime())),
+MetricSample.of(Metric.CONTINUOUS_LAST, labels, Optional.ofNullable(report.lastRestorableTime())),
+new MetricSample(Metric.CONTINUOUS_GAPS, labels, Objects.requireNonNullElse(report.gapCount(), 0)),
+new MetricSample(Metric.CONTINUOUS_BYTES, labels, Objects.requireNonNullElse(report.storedBytes(), 0L).doubleValue()));
+}
+
+private static Stream<MetricSample> newest(EtcdBackupStatus status, List<String> labels) {
         Optional<SnapshotReport> snapshot = Optional.ofNullable(status.snapshot());
         return Stream.of(
                         snapshot.map(found -> new MetricSample(Metric.LAST_SIZE, labels, found.size())),

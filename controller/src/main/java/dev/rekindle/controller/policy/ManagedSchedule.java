@@ -210,7 +210,7 @@ record ManagedSchedule(EtcdBackupSchedule schedule) {
                     .immediate(true)
                     .concurrency(Concurrency.FORBID)
                     .template(template)
-                    .retention(wanted.retention())
+                    .retention(wanted.retention()).continuous(wanted.continuous())
                     .failedHistoryLimit(FAILED_HISTORY)
                     .build();
         }

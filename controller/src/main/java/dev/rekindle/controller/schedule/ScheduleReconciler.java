@@ -1,5 +1,8 @@
 package dev.rekindle.controller.schedule;
 
+import dev.rekindle.api.Condition;
+import dev.rekindle.api.schedule.ContinuousReport;
+import org.jspecify.annotations.Nullable;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.schedule.Concurrency;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
@@ -89,7 +92,27 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
         }
     }
 
-    @Override
+    /** Creates a backup outside the timetable. Returns false if one is running or due anyway. */
+public boolean backUpNow(EtcdBackupSchedule schedule) {
+ScheduleId id = ScheduleId.of(schedule);
+EtcdBackupScheduleStatus status = schedule.getStatus();
+Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+if (!schedule.getMetadata().getGeneration().equals(status.observedGeneration()) || !status.active().isEmpty()
+|| (status.nextScheduleTime() != null && !status.nextScheduleTime().isAfter(now))) {
+return false;
+}
+ScheduledBackups own = resources.backups(id);
+boolean created = own.active().isEmpty() && resources.create(id, ScheduleClient.newBackup(schedule, own, now)) == ScheduleClient.Creation.CREATED;
+backups.propagateEvent(ResourceID.fromResource(schedule));
+return created;
+}
+
+/** Writes {@code status.continuous} and its condition. Throws if the schedule has changed since it was read. */
+public void reportRecording(EtcdBackupSchedule read, @Nullable ContinuousReport report, Optional<Condition> condition) {
+resources.writeStatusOnce(read, ScheduleStatusTransitions.withRecording(read.getStatus(), report, condition));
+}
+
+@Override
     public UpdateControl<EtcdBackupSchedule> reconcile(EtcdBackupSchedule seen, Context<EtcdBackupSchedule> context) {
         UpdateControl<EtcdBackupSchedule> nothing = UpdateControl.noUpdate();
         return reconcileOnce(
