@@ -34,6 +34,9 @@
   @if(page.status().isPresent() && page.status().get().controlPlane() != null)
     @template.part.nodes(page.status().get().controlPlane())
   @endif
+  @if(page.status().isPresent())
+    @for(var log : page.status().get().continuous())@template.part.continuous(page, log)@endfor
+  @endif
   @if(timeline.backups().size() > 1)
     <section id="timeline">
       <h2>Time line</h2>

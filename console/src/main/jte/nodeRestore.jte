@@ -15,14 +15,18 @@
       </section>
     @else
       <section>
-        <h2>On any node</h2>
-        <p class="notice warn">No verified backup matches. This command restores the newest one that the node has.</p>
-        @template.part.command("any-node", NodeRestoreCommands.LATEST, "any node")
+        @if(page.atPoint().isPresent())
+          <h2>On a node that has recorded that time</h2>
+        @else
+          <h2>On any node</h2>
+          <p class="notice warn">No verified backup matches. This command restores the newest one that the node has.</p>
+        @endif
+        @template.part.command("any-node", page.atPoint().orElse(NodeRestoreCommands.LATEST), "any node")
       </section>
     @endfor
     <section>
       <h2>On an empty machine</h2>
-      <p>Back to the newest copy in a bucket. Install rekindle, put the store's credentials into the environment, and name your recovery file.</p>
+      <p>${page.atPoint().isPresent() ? "From the copied changes" : "Back to the newest copy"} in a bucket. Install rekindle, put the store's credentials into the environment, and name your recovery file.</p>
       @template.part.command("empty-machine", page.onEmptyMachine(), "an empty machine")
     </section>
   </div>

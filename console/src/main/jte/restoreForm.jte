@@ -33,6 +33,10 @@
             <label><span>Time in UTC</span><input type="datetime-local" step="1" name="before" value="${form.field("before")}"><small>Empty for now, which is ${Display.time(java.time.Instant.now())}.</small></label>
           </div>
         </div>
+        <div class="option">
+          @template.part.choice("source", "point", page.source(), "An exact time", "This needs a schedule that records every change.")
+          <div class="fields">@template.part.field(form = form, name = "at", label = "Time, in UTC unless you add a zone", hint = "Such as 14:03:07, 2026-12-26 15:03:07 +01:00, 5m ago, or end for the last recorded change. It is now " + Display.time(java.time.Instant.now()) + ".")</div>
+        </div>
       </fieldset>
       <fieldset>
         <legend>Into</legend>

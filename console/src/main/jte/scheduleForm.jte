@@ -57,6 +57,10 @@
           </div>
         </div>
         @template.part.choice("keep", "all", keep, "Everything")
+        <div class="option">
+          @template.part.choice(type = "checkbox", name = "continuous", value = "yes", chosen = form.field("continuous"), label = "Also record every change", hint = "For a restore to any second. The estimate does not include the changes.")
+          <div class="fields">@template.part.field(form = form, name = "window", label = "How far back", initial = Schedules.DEFAULT_WINDOW, hint = "From 1m to 35d, such as 12h.")</div>
+        </div>
       </fieldset>
       @template.part.destinationFields(page.defaults(), form)
       <details>

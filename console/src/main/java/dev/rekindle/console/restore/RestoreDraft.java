@@ -17,6 +17,7 @@ import dev.rekindle.kubectl.operation.NamespaceClient;
 import dev.rekindle.kubectl.operation.ResourceNames;
 import dev.rekindle.kubectl.operation.RestoreRequest;
 import dev.rekindle.kubectl.operation.StoppedClients;
+import dev.rekindle.kubectl.operation.TypedPoint;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -70,6 +71,13 @@ record RestoreDraft(Request form, BackupDefaults defaults) {
 
     private RestoreSource source() {
         Optional<String> store = form.optionalField("from");
+        if (form.field("source").equals("point")) {
+            return TypedPoint.parse(require("at", "the time to restore, or end"), ZoneOffset.UTC, "")
+                    .source(
+                            defaults.etcd().name(),
+                            store.map(DestinationReference::new).orElse(null),
+                            null);
+        }
         if (!form.field("source").equals("time")) {
             String backup = form.optionalField("backup").orElseThrow(() -> invalid("choose a backup"));
             return new RestoreSource(

@@ -8,9 +8,11 @@ import dev.rekindle.console.page.EtcdId;
 import dev.rekindle.console.page.Problem;
 import dev.rekindle.console.page.Visit;
 import dev.rekindle.console.session.Permission;
+import dev.rekindle.kubectl.operation.TypedPoint;
 import dev.rekindle.kubectl.view.BackupSummary;
 import dev.rekindle.kubectl.view.NodeRestoreCommands;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -39,9 +41,13 @@ public record RestoreForm(
         if (etcd.isControlPlane()) {
             return visit.render(
                     "nodeRestore",
-                    NodeRestoreCommands.of(
-                            BackupHistory.readOptional(visit, etcd),
-                            visit.request().optionalField("backup")),
+                    visit.request()
+                            .optionalField("at")
+                            .map(at -> NodeRestoreCommands.at(
+                                    TypedPoint.parse(at, ZoneOffset.UTC, "").flags()))
+                            .orElseGet(() -> NodeRestoreCommands.of(
+                                    BackupHistory.readOptional(visit, etcd),
+                                    visit.request().optionalField("backup"))),
                     Duration.ZERO);
         }
         String chosen = visit.request().field("backup");

@@ -1,5 +1,6 @@
 package dev.rekindle.console.schedule;
 
+import dev.rekindle.api.schedule.Continuous;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.Retention;
 import dev.rekindle.console.backup.BackupDefaults;
@@ -168,7 +169,16 @@ public record ScheduleDraft(
                                 .substring(0, Math.min(etcd.name().length(), MAX_STEM_LENGTH))
                                 .replaceAll("[-.]+$", "")
                         + "-" + preset);
-        return new Schedules.Change(cron, zone.getId(), false, backups, retention.orElse(null))
+        return new Schedules.Change(
+                        cron,
+                        zone.getId(),
+                        false,
+                        backups,
+                        retention.orElse(null),
+                        form.optionalField("continuous")
+                                .map(_ -> new Continuous(
+                                        form.optionalField("window").orElse(Schedules.DEFAULT_WINDOW)))
+                                .orElse(null))
                 .applyTo(Schedules.hourly(etcd.namespace(), name, workload, backups));
     }
 }

@@ -56,6 +56,9 @@ public record ScheduleRow(
                                 schedule.has("/spec/retention")
                                         ? cluster.convert(schedule.json().at("/spec/retention"), Retention.class)
                                         : null)
+                        + (schedule.has("/spec/continuous")
+                                ? ". Every change of the last " + schedule.text("/spec/continuous/window")
+                                : "")
                         + (schedule.has("/spec/copyRetention")
                                 ? ". Of the copies: "
                                         + Schedules.describe(cluster.convert(

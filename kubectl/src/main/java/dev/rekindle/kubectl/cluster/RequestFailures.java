@@ -28,6 +28,15 @@ record RequestFailures(String context, String address, String namespace) {
 
     /** Explains an HTTP status and the server's message. */
     PluginException rejected(int code, String message) {
+        int unknown = message.indexOf("strict decoding error: unknown field");
+        if (unknown >= 0) {
+            return new PluginException(
+                    ExitCode.TARGET,
+                    "NotInstalled",
+                    "the CRDs in the cluster of context '" + context + "' are too old for this request ("
+                            + message.substring(unknown) + "); upgrade Rekindle, with its CRDs",
+                    "kubectl rekindle install --help");
+        }
         return switch (code) {
             case 401 ->
                 new PluginException(

@@ -1,13 +1,17 @@
 package dev.rekindle.kubectl.operation;
 
 import dev.rekindle.api.backup.EtcdBackup;
+import dev.rekindle.api.restore.EtcdRestoreSpec;
+import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.cluster.EtcdRef;
 import dev.rekindle.kubectl.failure.PluginException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
@@ -51,7 +55,11 @@ public record NamespaceClient(KubernetesClient client, String name) {
     /** Creates a resource. With {@code dryRun}, the API server only validates it. */
     public <T extends HasMetadata> T create(T resource, boolean dryRun) {
         try {
-            return client.resource(resource).dryRun(dryRun).create();
+            return client.resource(resource)
+                    .dryRun(dryRun)
+                    .fieldValidation(
+                            validation(resource instanceof CustomResource<?, ?> custom ? custom.getSpec() : resource))
+                    .create();
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
                 throw e;
@@ -62,6 +70,16 @@ public record NamespaceClient(KubernetesClient client, String name) {
                     ResourceRef.of(resource) + " already exists in namespace " + name,
                     "repeat the command with another --name");
         }
+    }
+
+    /** Makes older CRDs refuse the fields of continuous backup, which they would drop in silence. */
+    static Validation validation(Object spec) {
+        return switch (spec) {
+            case EtcdBackupScheduleSpec schedule when schedule.continuous() != null -> Validation.STRICT;
+            case EtcdRestoreSpec restore
+            when restore.source().pointInTime() != null || restore.source().object() != null -> Validation.STRICT;
+            default -> Validation.WARN;
+        };
     }
 
     /** Deletes a temporary resource, if the user may. */

@@ -10,6 +10,8 @@ import dev.rekindle.api.restore.EtcdRestoreSpec;
 import dev.rekindle.api.restore.ExistingData;
 import dev.rekindle.api.restore.ForeignCluster;
 import dev.rekindle.api.restore.GuardChoice;
+import dev.rekindle.api.restore.PointInTime;
+import dev.rekindle.api.restore.ReplayReport;
 import dev.rekindle.api.restore.RestoreSource;
 import dev.rekindle.api.restore.RestoreTarget;
 import dev.rekindle.api.restore.RevisionBump;
@@ -55,6 +57,23 @@ public record RestoreRequest(
      * A backup that has no resource in this namespace is pinned by time, because a restore by key needs wider rights.
      */
     public RestoreRequest pinnedTo(EtcdRestore dryRun, NamespaceClient namespace) {
+        PointInTime point = source.pointInTime();
+        if (point != null && point.time() == null) {
+            // The end of a change log moves too.
+            ReplayReport shown = requireNonNull(dryRun.getStatus().replay());
+            return withSource(new RestoreSource(
+                    null,
+                    null,
+                    null,
+                    new PointInTime(
+                            point.schedule(),
+                            point.cluster(),
+                            point.destination(),
+                            point.namespace(),
+                            null,
+                            shown.revision(),
+                            shown.timeline())));
+        }
         RestoreSource.Latest latest = source.latest();
         if (latest == null) {
             return this;
@@ -74,6 +93,10 @@ public record RestoreRequest(
                         new RestoreSource.Latest(
                                 latest.schedule(), latest.cluster(), latest.destination(), before, latest.namespace()),
                         null));
+        return withSource(pinned);
+    }
+
+    private RestoreRequest withSource(RestoreSource pinned) {
         return new RestoreRequest(
                 pinned, target, existingData, rollback, foreignCluster, timeLimit, backupBefore, stopped);
     }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.rekindle.api.backup.ControlPlaneNodes;
 import dev.rekindle.api.schedule.Concurrency;
+import dev.rekindle.api.schedule.Continuous;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.api.schedule.Retention;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds, builds and updates schedules. */
 public final class Schedules {
     public static final Retention DEFAULT_RETENTION = new Retention(null, 24, 7, 4, null, null, null, 1, "24h", false);
+    public static final String DEFAULT_WINDOW = "2d";
     private static final int FAILED_HISTORY = 3;
 
     private Schedules() {}
@@ -76,11 +78,16 @@ public final class Schedules {
     /** Patches the fields that differ, and so keeps those of a later version. */
     public static EtcdBackupSchedule update(
             NamespaceClient namespace, EtcdBackupSchedule schedule, EtcdBackupScheduleSpec spec, boolean dryRun) {
-        return namespace.client().resource(schedule).dryRun(dryRun).accept(edited -> {
-            // The controller writes the status at any time, which must not fail the patch.
-            edited.getMetadata().setResourceVersion(null);
-            edited.setSpec(spec);
-        });
+        return namespace
+                .client()
+                .resource(schedule)
+                .dryRun(dryRun)
+                .fieldValidation(NamespaceClient.validation(spec))
+                .accept(edited -> {
+                    // The controller writes the status at any time, which must not fail the patch.
+                    edited.getMetadata().setResourceVersion(null);
+                    edited.setSpec(spec);
+                });
     }
 
     public static String describe(@Nullable Retention retention) {
@@ -105,13 +112,14 @@ public final class Schedules {
         return Optional.ofNullable(value).map(present -> prefix + present + suffix);
     }
 
-    /** A change of a schedule. Absent settings keep their value, except that an absent retention keeps all backups. */
+    /** A change of a schedule. Absent settings keep their value, except that an absent retention keeps all backups, and an absent {@code continuous} records nothing. */
     public record Change(
             @Nullable String cron,
             @Nullable String timeZone,
             @Nullable Boolean suspend,
             BackupRequest backups,
-            @Nullable Retention retention) {
+            @Nullable Retention retention,
+            @Nullable Continuous continuous) {
         /** Returns the changed schedule, without status and server-side metadata. */
         public EtcdBackupSchedule applyTo(EtcdBackupSchedule schedule) {
             return applyTo(schedule, schedule.getSpec().copyRetention());
@@ -134,7 +142,8 @@ public final class Schedules {
                     backups.applyTo(old.template()),
                     retention,
                     old.failedHistoryLimit(),
-                    copyRetention));
+                    copyRetention,
+                    continuous));
             return changed;
         }
     }

@@ -9,6 +9,7 @@ import dev.rekindle.kubectl.terminal.Subcommand;
 import dev.rekindle.kubectl.terminal.Table;
 import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.view.BackupSummary;
+import dev.rekindle.kubectl.view.ContinuousStatus;
 import dev.rekindle.kubectl.view.Scope;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Parameters;
 /** Prints backups. */
 @Command(
         name = "list",
-        header = "List backups.",
+        header = "List backups, and the times that can be restored.",
         description =
                 "The newest backup comes last. One that was discovered in a store is not verified yet; a restore always verifies it.",
         footerHeading = "%nExamples:%n",
@@ -48,21 +49,22 @@ public final class ListCommand implements Subcommand {
                 .map(text -> text.replaceFirst("^endpoints/", ""))
                 .map(text -> text.contains("/") ? EtcdRef.parse(text).name() : text);
         Cluster cluster = invocation.cluster();
-        List<BackupSummary> backups =
-                BackupSummary.list(cluster, allNamespaces ? Optional.empty() : Optional.of(cluster.namespace()))
-                        .stream()
-                        .filter(backup -> name.map(backup::belongsTo).orElse(true)
-                                || backup.etcd().equals(etcd))
-                        .toList();
+        var scope = new Scope(cluster, allNamespaces ? Optional.empty() : Optional.of(cluster.namespace()));
+        List<BackupSummary> backups = BackupSummary.list(cluster, scope.namespace()).stream()
+                .filter(backup -> name.map(backup::belongsTo).orElse(true)
+                        || backup.etcd().equals(etcd))
+                .toList();
         // An etcd of this name in the user's own namespace comes first.
         if (backups.isEmpty()
                 && ControlPlaneNames.ETCD.equals(etcd)
                 && invocation.explicitNamespace().isEmpty()) {
             backups = Scope.ifAllowed(() -> BackupSummary.listOfNodes(cluster)).orElse(List.of());
+            scope = Scope.ofNodes(cluster);
         }
+        List<ContinuousStatus> logs = logs(scope, name);
         Console console = invocation.console();
         if (console.isStructured()) {
-            console.document(Map.of("items", backups));
+            console.document(logs.isEmpty() ? Map.of("items", backups) : Map.of("items", backups, "continuous", logs));
             return;
         }
         if (backups.isEmpty()) {
@@ -71,11 +73,22 @@ public final class ListCommand implements Subcommand {
         } else {
             console.line(table(backups, Instant.now()).toString());
         }
+        logs.forEach(log -> console.line("\n" + log.describe(Instant.now())));
         console.next(backups.reversed().stream()
                 .filter(backup -> backup.phase().equals("Completed"))
                 .findFirst()
                 .map(ListCommand::restore)
                 .orElse("kubectl rekindle status"));
+    }
+
+    private List<ContinuousStatus> logs(Scope scope, Optional<String> name) {
+        return ContinuousStatus.of(Scope.ifAllowed(() -> scope.list(Cluster.API, "etcdbackupschedules"))
+                        .orElse(List.of()))
+                .stream()
+                .filter(log -> name.isEmpty()
+                        || log.etcd().endsWith("/" + name.get())
+                        || log.etcd().equals(etcd))
+                .toList();
     }
 
     private Table table(List<BackupSummary> backups, Instant now) {

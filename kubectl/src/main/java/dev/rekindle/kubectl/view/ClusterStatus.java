@@ -31,7 +31,9 @@ public record ClusterStatus(
             List<Trouble> troubles,
             List<Schedule> schedules,
 
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ControlPlaneStatus controlPlane) {}
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ControlPlaneStatus controlPlane,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ContinuousStatus> continuous) {}
 
     /** A schedule that is not suspended. */
     public record Schedule(String name, String schedule, String timeZone) {}

@@ -1,5 +1,6 @@
 package dev.rekindle.kubectl.view;
 
+import dev.rekindle.api.schedule.ContinuousReport;
 import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.kubectl.cluster.EtcdRef;
 import java.time.Duration;
@@ -51,6 +52,11 @@ final class EtcdFacts {
             troubles.addAll(failures);
         }
         troubles.addAll(policyAdvice);
+        activeSchedules()
+                .forEach(schedule -> schedule.condition(ContinuousReport.CONDITION, "False")
+                        .ifPresent(condition -> troubles.add(new Trouble(
+                                "continuous backup of schedule " + schedule.name() + ": " + condition.text("/message"),
+                                describe("etcdbackupschedules", schedule.name())))));
         nodes.ifPresent(facts -> troubles.addAll(facts.advice(!unreadable.contains("etcdbackupschedules"))));
         lastRestore().filter(EtcdFacts::isUndone).map(this::describeRestore).ifPresent(troubles::add);
         return new ClusterStatus.Etcd(
@@ -67,7 +73,8 @@ final class EtcdFacts {
                         .map(schedule -> new ClusterStatus.Schedule(
                                 schedule.name(), schedule.text("/spec/schedule"), schedule.text("/spec/timeZone")))
                         .toList(),
-                nodes.map(ControlPlaneFacts::status).orElse(null));
+                nodes.map(ControlPlaneFacts::status).orElse(null),
+                ContinuousStatus.of(schedules));
     }
 
     private EtcdState state(boolean failing, boolean isDeleted, Set<String> unreadable) {

@@ -12,8 +12,9 @@ import java.util.Optional;
  *
  * @param choices the user runs one of them
  * @param onEmptyMachine the command if the disks are lost
+ * @param atPoint the command for a moment of the continuous backup, instead of the choices
  */
-public record NodeRestoreCommands(List<Choice> choices, String onEmptyMachine) {
+public record NodeRestoreCommands(List<Choice> choices, String onEmptyMachine, Optional<String> atPoint) {
     private static final String RESTORE = ControlPlaneNames.DIRECTORY + "/.rekindle-bin/rekindle node restore";
 
     /** The command for a node whose backups are not known. */
@@ -32,7 +33,13 @@ public record NodeRestoreCommands(List<Choice> choices, String onEmptyMachine) {
                 .sorted(BackupSummary.OLDEST_FIRST.reversed())
                 .map(NodeRestoreCommands::choice)
                 .toList();
-        return new NodeRestoreCommands(choices, RecoveryFile.command("FILE"));
+        return new NodeRestoreCommands(choices, RecoveryFile.command("FILE"), Optional.empty());
+    }
+
+    /** Returns the commands for the moment that these flags name. */
+    public static NodeRestoreCommands at(String flags) {
+        return new NodeRestoreCommands(
+                List.of(), RecoveryFile.command("FILE") + " " + flags, Optional.of(LATEST + " " + flags));
     }
 
     private static Choice choice(BackupSummary backup) {

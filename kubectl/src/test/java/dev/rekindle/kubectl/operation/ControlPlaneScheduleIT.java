@@ -72,6 +72,20 @@ class ControlPlaneScheduleIT {
     }
 
     @Test
+    void keepsTheWindowUntilItIsSwitchedOff() {
+        assertFails(fixture.admin("schedule control-plane --window 12h"), 40, "only with --continuous");
+        schedule("--continuous --window 12h");
+        schedule("--cron @daily");
+        assertThat(nodes.get(ReportedNodes.SCHEDULE)
+                        .at("/spec/continuous/window")
+                        .asText())
+                .isEqualTo("12h");
+        schedule("--continuous=false");
+        assertThat(nodes.get(ReportedNodes.SCHEDULE).get("spec").has("continuous"))
+                .isFalse();
+    }
+
+    @Test
     void writesTheKeysFirstAndCompletesAnInterruptedRun(@TempDir Path directory) throws Exception {
         createDestination();
         Path file = directory.resolve("prod.recovery");

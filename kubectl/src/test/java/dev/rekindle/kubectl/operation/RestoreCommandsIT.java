@@ -11,12 +11,15 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreSpec;
 import dev.rekindle.api.restore.ExistingData;
 import dev.rekindle.api.restore.ForeignCluster;
+import dev.rekindle.api.restore.PointInTime;
 import dev.rekindle.api.restore.Rollback;
+import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +74,55 @@ class RestoreCommandsIT {
         assertThat(running.join().orFail().err())
                 .endsWith(fixture.next("restore --latest --from offsite --into sts/etcd --replace --before " + before));
         assertThat(namespace.visible(EtcdRestore.class)).isEmpty();
+    }
+
+    @Test
+    void restoresTheEndThatWasShown() {
+        String replay = OperationFixture.object("good")
+                + ", replay: {base: good.db, baseRevision: 5, revision: 9, timeline: 20261127T030000Z";
+        var running = fixture.start(RESTORER, "restore --at end --into sts/etcd", "etcd\n");
+        fixture.finish(EtcdRestore.class, Reason.DRY_RUN_CLEAR, replay + "}");
+        assertThat(fixture.finish(EtcdRestore.class, Reason.COMPLETED, replay + ", changes: 4, verifiedRevision: 7}")
+                        .getSpec()
+                        .source()
+                        .pointInTime())
+                .isEqualTo(new PointInTime(null, "etcd", null, null, null, 9L, "20261127T030000Z"));
+        assertThat(running.join().orFail().out())
+                .contains("good.db at revision 5; users", "not applied yet", "up to revision 7, but not");
+    }
+
+    @Test
+    void translatesTheFlagsOfAReplay() {
+        String restore = "restore --into sts/etcd --dry-run=client ";
+        var result = fixture.admin(restore + "--at 2026-12-26T14:03:07+01:00").orFail();
+        assertThat(result.out()).contains("pointInTime", "2026-12-26T13:03:07Z");
+        assertThat(result.err()).contains("--at is 2026-12-2");
+        assertThat(fixture.admin(restore + "v2/Full-0-9-1 --from offsite --replay-increments")
+                        .orFail()
+                        .out())
+                .contains("replayIncrements: true");
+        assertFails(fixture.admin(restore + "--at noon"), 40, "is not a time");
+        assertFails(fixture.admin(restore + "good --at end"), 40, "exclude");
+        assertFails(
+                fixture.admin("restore --into control-plane --at 2026-12-26T14:03+01:00"),
+                40,
+                "node restore --latest --at 2026-12-26T13:03:00Z");
+    }
+
+    @Test
+    void listsWindowLagAndGaps() {
+        fixture.plugin.apply(fixture.admin("schedule sts/etcd --continuous --to offsite --dry-run=client")
+                .orFail()
+                .out());
+        fixture.setStatus(namespace.require(EtcdBackupSchedule.class, "etcd"), """
+    continuous: {recording: true, lagSeconds: 4, firstRestorableTime: '2026-12-24T14:00:00Z', lastRestorableTime: '2026-12-26T14:03:41Z',
+    gaps: [{from: '2026-12-25T01:00:00Z', to: '2026-12-25T01:05:00Z', cause: compacted}]}
+    """);
+        for (String command : List.of("list sts/etcd", "status -n " + namespace.name())) {
+            assertThat(fixture.admin(command).orFail().out())
+                    .contains("to 2026-12-26T14:03:41Z, 1 gap; recording, lag 4s", "01:05:00Z: compacted");
+            assertThat(fixture.admin(command + " -o json").orFail().out()).contains("lagSeconds");
+        }
     }
 
     @Test

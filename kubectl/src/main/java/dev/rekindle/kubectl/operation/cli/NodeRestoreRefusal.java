@@ -1,6 +1,7 @@
 package dev.rekindle.kubectl.operation.cli;
 
 import dev.rekindle.kubectl.failure.PluginException;
+import dev.rekindle.kubectl.operation.TypedPoint;
 import dev.rekindle.kubectl.terminal.Invocation;
 import dev.rekindle.kubectl.view.BackupSummary;
 import dev.rekindle.kubectl.view.NodeRestoreCommands;
@@ -25,21 +26,27 @@ final class NodeRestoreRefusal {
             // Whoever needs this restore may have no API server.
             lack = "the backups cannot be listed: " + e.getMessage();
         }
-        var commands = NodeRestoreCommands.of(
-                backups.stream()
-                        .filter(backup -> !backup.time().isAfter(before))
-                        .toList(),
-                name);
+        Optional<TypedPoint> point = sources.point(invocation.console());
+        var commands = point.isPresent()
+                ? NodeRestoreCommands.at(point.get().flags())
+                : NodeRestoreCommands.of(
+                        backups.stream()
+                                .filter(backup -> !backup.time().isAfter(before))
+                                .toList(),
+                        name);
         lines.add("Start on one node, as root. It asks first, and prints the command with --join for the others.");
         commands.choices()
                 .forEach(choice -> lines.add("  on " + choice.node() + ", back to "
                         + choice.backup().time() + ":\n    " + choice.command()));
-        if (commands.choices().isEmpty()) {
+        if (commands.atPoint().isPresent()) {
+            lines.add("  on a node that has recorded that moment (see kubectl rekindle status):\n    "
+                    + commands.atPoint().get());
+        } else if (commands.choices().isEmpty()) {
             lines.add("  on any node, back to its newest backup (" + lack + "):\n    " + NodeRestoreCommands.LATEST);
         }
         lines.add(
-                "  on an empty machine, back to the newest copy, with the store's credentials in the environment:\n    "
-                        + commands.onEmptyMachine());
+                "  on an empty machine, " + (point.isPresent() ? "from the copied changes" : "back to the newest copy")
+                        + ", with the store's credentials in the environment:\n    " + commands.onEmptyMachine());
         return PluginException.usage(
                 String.join("\n", lines), "run one of these commands with --dry-run, to see what it would do");
     }

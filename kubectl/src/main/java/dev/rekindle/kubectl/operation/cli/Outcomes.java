@@ -3,6 +3,7 @@ package dev.rekindle.kubectl.operation.cli;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.BackupAttempt;
 import dev.rekindle.api.backup.EtcdBackup;
@@ -21,6 +22,10 @@ import dev.rekindle.kubectl.operation.EtcdAccess;
 import dev.rekindle.kubectl.operation.OperationState;
 import dev.rekindle.kubectl.operation.ResourceRef;
 import dev.rekindle.kubectl.terminal.Console;
+import dev.rekindle.kubectl.view.ReplayText;
+import dev.rekindle.kubectl.view.Resource;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -61,6 +66,7 @@ final class Outcomes {
         Console console = context.console();
         console.line(ResourceRef.of(restore) + " completed: "
                 + OperationState.of(restore).message());
+        printReplay(console, restore);
         printWarnings(console, restore);
         Optional.ofNullable(restore.getStatus().aftermath()).stream()
                 .flatMap(aftermath -> aftermath.restart().stream())
@@ -102,7 +108,11 @@ final class Outcomes {
         StoredObjectReport object = requireNonNull(status.object());
         console.line("The preflight found no obstacle. The restore would do this:");
         console.line("  Target:    " + target);
-        console.line("  Snapshot:  " + object.key() + " in " + object.destination());
+        console.line(
+                status.replay() == null
+                        ? "  Snapshot:  " + object.key() + " in " + object.destination()
+                        : "  Store:     " + object.destination());
+        printReplay(console, dryRun);
         preflight(dryRun)
                 .ifPresent(report -> console.line("  Restarts:  "
                         + report.roles().stream().map(PodRole::pod).collect(Collectors.joining(", "))
@@ -128,6 +138,13 @@ final class Outcomes {
                     + "moved back if the restore fails");
         }
         printWarnings(console, dryRun);
+    }
+
+    private static void printReplay(Console console, EtcdRestore restore) {
+        ReplayText.of(
+                        new Resource(new KubernetesSerialization().convertValue(restore, JsonNode.class)),
+                        Instant::toString)
+                .forEach((label, text) -> console.line("  %-11s%s".formatted(label + ":", text)));
     }
 
     private static void printWarnings(Console console, EtcdRestore restore) {

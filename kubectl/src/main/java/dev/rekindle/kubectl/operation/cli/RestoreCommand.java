@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "restore",
         sortOptions = false,
-        customSynopsis = "kubectl rekindle restore (BACKUP | --latest) --into ETCD [OPTIONS]",
+        customSynopsis = "kubectl rekindle restore (BACKUP | --latest | --at TIME) --into ETCD [OPTIONS]",
         description = {
             "Restore a backup into an existing etcd.",
             "It shows what would be replaced and asks first. The old data stays on its volumes, and is moved back if the restored etcd does not work."
@@ -44,6 +44,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "%nExamples:",
             "  kubectl rekindle restore --latest --into statefulset/etcd --dry-run",
+            "  kubectl rekindle restore --at '2026-12-26 14:03:07' --into statefulset/etcd",
             "  kubectl rekindle restore before-upgrade --into etcdcluster/prod --replace"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields.

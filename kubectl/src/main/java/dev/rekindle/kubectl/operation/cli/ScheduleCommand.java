@@ -2,8 +2,11 @@ package dev.rekindle.kubectl.operation.cli;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.schedule.BackupTemplate;
+import dev.rekindle.api.schedule.Continuous;
+import dev.rekindle.api.schedule.ContinuousReport;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
+import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.cluster.EtcdRef;
@@ -41,6 +44,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "%nExamples:",
             "  kubectl rekindle schedule statefulset/etcd -n team-a",
+            "  kubectl rekindle schedule statefulset/etcd --continuous --window 12h",
             "  kubectl rekindle schedule etcdcluster/prod --cron '0 3 * * *' --keep-daily 14",
             "  kubectl rekindle schedule control-plane --cron '0 */2 * * *' --keep-last 12",
             "  kubectl rekindle schedule control-plane --copy-to s3 --recovery-file prod.rec"
@@ -63,6 +67,17 @@ public final class ScheduleCommand implements Subcommand {
 
     @Option(names = "--suspend", description = "Take no backups until --suspend=false.")
     private @Nullable Boolean suspend;
+
+    @Option(
+            names = "--continuous",
+            description = "Also record every change, for a restore to any second. --continuous=false stops that.")
+    private @Nullable Boolean continuous;
+
+    @Option(
+            names = "--window",
+            paramLabel = "TIME",
+            description = "With --continuous: how far back a restore can reach, from 1m to 35d. Default: 2d.")
+    private @Nullable String window;
 
     @Option(
             names = "--name",
@@ -147,7 +162,23 @@ public final class ScheduleCommand implements Subcommand {
                 timeZone,
                 suspend,
                 backups,
-                retention.applyTo(base.getSpec().retention(), isNew));
+                retention.applyTo(base.getSpec().retention(), isNew),
+                continuous(base));
+    }
+
+    private @Nullable Continuous continuous(EtcdBackupSchedule base) {
+        Continuous old = base.getSpec().continuous();
+        if (!Objects.requireNonNullElse(continuous, old != null)) {
+            CommandContext.reject(spec, "works only with --continuous", "--window");
+            return null;
+        }
+        // Switching it on again must not shorten the window of the changes that are still stored.
+        return new Continuous(Optional.ofNullable(window)
+                .or(() -> Optional.ofNullable(old).map(Continuous::window))
+                .or(() -> Optional.ofNullable(base.getStatus())
+                        .map(EtcdBackupScheduleStatus::continuous)
+                        .map(ContinuousReport::window))
+                .orElse(Schedules.DEFAULT_WINDOW));
     }
 
     private static EtcdBackupSchedule save(
@@ -208,6 +239,12 @@ public final class ScheduleCommand implements Subcommand {
                         : " to destination " + saved.template().destination().name()));
         console.line("  Runs:   " + saved.schedule() + " (" + saved.timeZone() + ")");
         console.line("  Keeps:  " + Schedules.describe(saved.retention()));
+        if (saved.continuous() != null) {
+            console.line(
+                    "  Window: every change of the last " + saved.continuous().window());
+        } else if (continuous != null) {
+            console.line("  Window: no new changes are recorded");
+        }
         if (ControlPlane.owns(schedule)) {
             console.line("  Copies: "
                     + (saved.template().copies().isEmpty()

@@ -7,6 +7,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rekindle.console.page.Display;
+import dev.rekindle.console.page.EtcdId;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.TcpFault;
@@ -22,9 +24,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -47,6 +52,63 @@ class ConsolePagesIT {
     @AfterAll
     void closeBrowser() {
         chromium.close();
+    }
+
+    @Test
+    void leadsFromASpikeToTheTimeBeforeIt(KubernetesApi api) {
+        var cluster = ReportedCluster.install(api);
+        cluster.namespace("store");
+        cluster.statefulSet("store", "orders");
+        Instant end = Instant.now().truncatedTo(ChronoUnit.MINUTES);
+        IntFunction<Instant> ago = minutes -> end.minus(Duration.ofMinutes(minutes));
+        List<String> activity = IntStream.range(0, 90)
+                .map(i -> i < 30 ? 700 - i * 17 : 89 - i)
+                .mapToObj(age -> "{time: '%s', changes: %d, deletions: %d, before: '%s'}"
+                        .formatted(
+                                ago.apply(age),
+                                age == 12 ? 5900 : 600 + age * age % 370,
+                                age == 12 ? 5000 : 40,
+                                ago.apply(age).plusSeconds(7)))
+                .toList();
+        String uid = cluster.create(
+                "store",
+                "EtcdBackupSchedule",
+                "name: orders",
+                "schedule: '@hourly', continuous: {window: 12h}, template: {source: {statefulSet: {name: orders}}, destination: {name: offsite}}",
+                """
+    %s, lastSuccess: {backup: orders-1, scheduledTime: '%3$s'},
+    continuous: {recording: true, lagSeconds: 4, firstRestorableTime: '%s', lastRestorableTime: '%s', reportTime: '%3$s',
+    gaps: [{from: '%s', to: '%s', cause: etcd compacted revisions before they were recorded}], activity: %s}
+    """.formatted(ready(true, "ok"), ago.apply(720), end, ago.apply(170), ago.apply(150), activity));
+        cluster.backup("store", "orders-1", "orders", "rekindle.dev/schedule-uid: " + uid, verified(0, 9_400));
+        cluster.restore(
+                "store",
+                "built",
+                "other",
+                "",
+                false,
+                "phase: Completed, terminal: true, replay: {base: a.db, revision: 9, changes: 4, verifiedRevision: 9}");
+        Instant before = ago.apply(12).plusSeconds(7);
+        try (var console = RunningConsole.withoutBrowser(cluster.kubeconfig(api.admin(), "default"), "-n", "store");
+                Tab tab = console.signIn(chromium, Tab.Input.MOUSE)) {
+            assertThat(tab.follow("statefulset/orders").text("#changes-orders"))
+                    .contains("1 gap; recording, lag 4s", "etcd compacted");
+            assertThat(tab.page().locator("#spikes-orders tbody tr").count()).isOne();
+            tab.assertAccessible()
+                    .screenshot("changes")
+                    .follow("Restore to just before this: " + Display.time(before))
+                    .follow("Start the dry run");
+            assertThat(cluster.list("store", "etcdrestores")
+                            .findPath("pointInTime")
+                            .toString())
+                    .contains(before.toString(), "offsite");
+            tab.open("/restores/store/built").awaitText("main", "HashKV confirms the keys up to revision 9");
+            tab.open(EtcdId.CONTROL_PLANE.path() + "/restore?at=" + before).awaitText("#any-node", "--at " + before);
+            tab.open("/etcds/store/statefulset/orders/schedule").page().check("[name=continuous]");
+            tab.follow("Add the schedule")
+                    .follow("Suspend orders-hourly")
+                    .awaitText("#schedule-orders-hourly", "Every change of the last 2d");
+        }
     }
 
     @Test
