@@ -61,7 +61,8 @@ spec:
             cpu: 50m
             memory: 128Mi
           limits:
-            memory: 384Mi
+            # Above the heap, which --continuous can fill while the store is away.
+            memory: 768Mi
         securityContext:
           runAsUser: 0
           runAsGroup: 0

@@ -1,5 +1,8 @@
 package dev.rekindle.cli;
 
+import dev.rekindle.backup.recorder.LogStatus;
+import dev.rekindle.testing.Sampled;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.backup.BackupOptions;
@@ -62,7 +65,36 @@ class KeepWithAgentIT {
         }
     }
 
-    private static KeepPlan plan(boolean suspended, String request) {
+    @Test
+@Sampled(oneIn = 4)
+void startsAndStopsRecordingAndLetsTheLogAgeOut(@TempDir Path directory) throws IOException {
+try (EtcdHosts hosts = EtcdHosts.start(directory, 1)) {
+EtcdHosts.Host host = hosts.host(1);
+var files = new AgentFiles(Files.createDirectories(host.path("/var/lib/rekindle")));
+Optional<KeepPlan.Schedule> schedule = plan(false, "none").schedule();
+try (RunningCommand keep = host.start("keep", "--control-plane", "--with-agent", "--min-free", "1MiB")) {
+await(files, keep, _ -> keep.output().contains("the next backup starts"));
+Optional<Duration> day = Optional.of(Duration.ofDays(1));
+files.write(new KeepPlan(schedule, List.of(), day, day));
+await(files, keep, report -> report.continuous().filter(LogStatus::recording).isPresent());
+
+var off = new KeepPlan(schedule, List.of(), Optional.empty(), Optional.of(Duration.ofMillis(1)));
+files.write(off);
+KeepReport stopped = await(files, keep, _ -> keep.output().contains("stopped; restorable to"));
+assertThat(stopped.continuous().orElseThrow().recording()).isFalse();
+Instant end = stopped.continuous().orElseThrow().window().last().orElseThrow().to();
+await(files, keep, _ -> Instant.now().isAfter(end.plusSeconds(1)));
+
+files.write(off.withRequests(plan(false, "later").requests()));
+await(files, keep, report -> report.continuous().isEmpty());
+}
+try (Stream<Path> left = Files.walk(files.directory().resolve("change_log"))) {
+assertThat(left).noneMatch(Files::isRegularFile);
+}
+}
+}
+
+private static KeepPlan plan(boolean suspended, String request) {
         return new KeepPlan(
                 Optional.of(new KeepPlan.Schedule(
                         "@yearly",
@@ -71,7 +103,7 @@ class KeepWithAgentIT {
                         Instant.EPOCH,
                         RetentionPolicy.EVERYTHING.makesRoom(true),
                         OPTIONS)),
-                List.of(new KeepPlan.Request(request, "uid-" + request, 1, OPTIONS)));
+                List.of(new KeepPlan.Request(request, "uid-" + request, 1, OPTIONS)), Optional.empty(), Optional.empty());
     }
 
     private static KeepReport await(AgentFiles files, RunningCommand keep, Predicate<KeepReport> condition)

@@ -1,5 +1,6 @@
 package dev.rekindle.backup.node;
 
+import dev.rekindle.backup.recorder.LogStatus;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param runningUntil the deadline of the backup that is running
  * @param failedRuns the last failure of each recent scheduled run, newest first
  * @param answers to the plan's requests, by UID
+ * @param continuous the state of the change log at {@code continuousTime}
  */
 @RecordBuilder
 public record KeepReport(
@@ -21,9 +23,9 @@ public record KeepReport(
         long failures,
         long missedRuns,
         List<FailedRun> failedRuns,
-        Map<String, Answer> answers)
+        Map<String, Answer> answers, Optional<LogStatus> continuous, Optional<Instant> continuousTime)
         implements KeepReportBuilder.With {
-    public static final KeepReport NONE = new KeepReport(Optional.empty(), Optional.empty(), 0, 0, List.of(), Map.of());
+    public static final KeepReport NONE = new KeepReport(Optional.empty(), Optional.empty(), 0, 0, List.of(), Map.of(), Optional.empty(), Optional.empty());
 
     /**
      * A failed attempt.

@@ -1,5 +1,6 @@
 package dev.rekindle.cli.keep;
 
+import dev.rekindle.backup.recorder.LogStatus;
 import dev.rekindle.backup.node.AgentFiles;
 import dev.rekindle.backup.node.KeepPlan;
 import dev.rekindle.backup.node.KeepReport;
@@ -45,26 +46,34 @@ final class AgentLink {
         return plan.schedule();
     }
 
-    List<KeepPlan.Request> openRequests() {
+    KeepPlan plan() {
+return plan;
+}
+
+synchronized void continuous(Optional<LogStatus> status, Instant now) {
+write(report.withContinuous(status).withContinuousTime(status.map(_ -> now)));
+}
+
+synchronized List<KeepPlan.Request> openRequests() {
         return plan.requests().stream()
                 .filter(request -> !report.answers().containsKey(request.uid()))
                 .toList();
     }
 
-    void due(Optional<Instant> time) {
+    synchronized void due(Optional<Instant> time) {
         write(report.withDue(time));
     }
 
-    void running(Optional<Instant> deadline) {
+    synchronized void running(Optional<Instant> deadline) {
         write(report.withRunningUntil(deadline));
     }
 
-    void missed(long runs) {
+    synchronized void missed(long runs) {
         write(report.withMissedRuns(report.missedRuns() + runs));
     }
 
     /** Reports the failure of the scheduled run. A failure before it is due, as when etcd restarts, has cost no backup. */
-    void failed(ErrorReport error, Instant now) {
+    synchronized void failed(ErrorReport error, Instant now) {
         Instant due = report.due().orElse(now);
         if (!due.isAfter(now)) {
             Stream<KeepReport.FailedRun> earlier =
@@ -77,7 +86,7 @@ final class AgentLink {
         }
     }
 
-    void answer(KeepPlan.Request request, Optional<ErrorReport> error, Instant now) {
+    synchronized void answer(KeepPlan.Request request, Optional<ErrorReport> error, Instant now) {
         var answers = new TreeMap<>(report.answers());
         answers.keySet()
                 .retainAll(plan.requests().stream().map(KeepPlan.Request::uid).toList());

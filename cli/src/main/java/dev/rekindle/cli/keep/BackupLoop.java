@@ -40,6 +40,7 @@ final class BackupLoop {
     private final Instant startedAt;
     private final AgentLink agent;
     private final KeepRun backup;
+private final KeepRecorder recorder;
 
     BackupLoop(KeepTask task, Console console, InstantSource clock) throws IOException {
         this.task = task;
@@ -48,7 +49,8 @@ final class BackupLoop {
         this.log = new KeepLog(console, clock);
         this.startedAt = clock.instant();
         this.agent = new AgentLink(task.agent(), console);
-        this.backup = new KeepRun(task, agent, new PruneJob(clock), log, console, clock);
+        this.recorder = new KeepRecorder(task, agent, log, console, clock);
+this.backup = new KeepRun(task, agent, recorder, new PruneJob(clock), log, console, clock);
     }
 
     /**
@@ -57,6 +59,12 @@ final class BackupLoop {
      * @throws Exception if the thread is interrupted, the options are invalid or stdout is closed
      */
     void run() throws Exception {
+try (recorder) {
+loop();
+}
+}
+
+private void loop() throws Exception {
         int failures = 0;
         while (true) {
             agent.refresh();
@@ -64,7 +72,8 @@ final class BackupLoop {
                 agent.answer(request, take(request), clock.instant());
             }
             try {
-                if (takeScheduled(failures == 0)) {
+                Optional<String> baseRequest = recorder.follow();
+if (takeScheduled(failures == 0, baseRequest)) {
                     failures = 0;
                 }
             } catch (Exception e) {
@@ -109,14 +118,14 @@ final class BackupLoop {
         return doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF;
     }
 
-    /** Waits for the next backup and takes it. Returns false if its time must be computed again. */
-    private boolean takeScheduled(boolean isFirstAttempt) throws Exception {
+    /** Takes the next backup when it is due, or a base at once. Returns false if its time must be computed again. */
+    private boolean takeScheduled(boolean isFirstAttempt, Optional<String> baseRequest) throws Exception {
         Optional<KeepPlan.Schedule> planned = agent.schedule();
         if (planned.filter(KeepPlan.Schedule::suspended).isPresent()) {
             agent.due(Optional.empty());
             if (task.metrics().isPresent()) {
                 // Its due time would raise an alert.
-                Files.deleteIfExists(task.metrics().get().file());
+                task.metrics().get().delete();
             }
             return sleepUntil(Instant.MAX);
         }
@@ -132,10 +141,12 @@ final class BackupLoop {
 
         // A control plane's nodes catch up at once, since the lock keeps them apart.
         Instant start = isFirstAttempt && !task.isControlPlane() ? schedule.start(due, now) : due;
-        if (start.isAfter(now)) {
+        if (baseRequest.isPresent()) {
+log.baseNeeded(baseRequest.get());
+} else if (start.isAfter(now)) {
             log.waiting(start);
         }
-        if (!sleepUntil(start)) {
+        if (baseRequest.isEmpty() && !sleepUntil(start)) {
             return false;
         }
         Instant begun = clock.instant();
@@ -179,12 +190,12 @@ final class BackupLoop {
     }
 
     /**
-     * Sleeps until the given time. Returns false if the clock moved backwards or the agent asks for something else.
+     * Sleeps until the given time. Returns false if the clock moved backwards or the agent or the recorder asks for something else.
      */
     private boolean sleepUntil(Instant time) throws InterruptedException {
         Instant now = clock.instant();
         while (now.isBefore(time)) {
-            if (agent.refresh()) {
+            if (agent.refresh() || recorder.needsBase()) {
                 return false;
             }
             Duration left = Duration.between(now, time);

@@ -1,5 +1,6 @@
 package dev.rekindle.cli.keep;
 
+import dev.rekindle.backup.recorder.LogStatus;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.manifest.Manifest;
@@ -92,7 +93,24 @@ final class KeepLog {
         });
     }
 
-    /** Logs a failed backup. */
+    void continuous(String message) throws IOException {
+log("ContinuousNote", "continuous backup: " + message, json -> json.writeStringField("note", message));
+}
+
+void baseNeeded(String why) throws IOException {
+log("BaseNeeded", "taking a full backup for the change log: " + why, json -> json.writeStringField("note", why));
+}
+
+void recording(LogStatus status) throws IOException {
+if (status.recording()) {
+log("Recording", "recording every change" + status.window().last().map(range -> "; restorable without a gap from " + range.from()).orElse(""),
+ json -> json.writeNumberField("gaps", status.window().gaps().size()));
+} else {
+log("NotRecording", "new changes cannot be restored" + status.problem().map(why -> ": " + why).orElse(""), _ -> {});
+}
+}
+
+/** Logs a failed backup. */
     void failed(ErrorReport error, Instant retryAt) throws IOException {
         log("Failed", describe(error) + "; retrying at " + seconds(retryAt), json -> {
             details(error, json);
@@ -129,7 +147,7 @@ final class KeepLog {
         return time.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    private void log(String event, String message, JsonContent details) throws IOException {
+    private synchronized void log(String event, String message, JsonContent details) throws IOException {
         console.event(new Line(clock.instant(), event, message, details));
     }
 

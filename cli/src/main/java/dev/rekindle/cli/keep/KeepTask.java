@@ -1,5 +1,6 @@
 package dev.rekindle.cli.keep;
 
+import java.time.Duration;
 import dev.rekindle.backup.node.AgentFiles;
 import dev.rekindle.backup.retention.RetentionPolicy;
 import dev.rekindle.cli.store.BackupJob;
@@ -8,7 +9,7 @@ import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.timetable.Timetable;
 import java.util.Optional;
 
-/** What the flags of {@code keep} ask for. An agent's schedule replaces the timetable and the retention. */
+/** What the flags of {@code keep} ask for. An agent's schedule replaces the timetable, the retention and the window. */
 record KeepTask(
         BackupJob job,
         BackupOptionsMixin backupOptions,
@@ -16,7 +17,7 @@ record KeepTask(
         FreeSpaceCheck freeSpace,
         RetentionPolicy retention,
         Optional<MetricsFile> metrics,
-        Optional<AgentFiles> agent) {
+        Optional<AgentFiles> agent, boolean continuous, Optional<Duration> window) {
     KeepSource source() {
         return new KeepSource(job.endpoints(), job.connection());
     }

@@ -1,5 +1,8 @@
 package dev.rekindle.cli.keep;
 
+import java.time.Duration;
+import dev.rekindle.backup.recorder.LogStatus;
+import dev.rekindle.backup.log.RestoreWindow;
 import dev.rekindle.backup.manifest.Manifest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,36 +16,76 @@ import java.util.Optional;
  * Metrics for the textfile collector of the Prometheus node exporter. Unlike an HTTP endpoint, a file still shows an
  * overdue backup after the process has died.
  */
-record MetricsFile(Path file, String store) {
-    private static final String PREFIX = "rekindle_keep_";
+final class MetricsFile {
+    private static final String PREFIX = "rekindle_";
 
-    /** Replaces the file atomically. */
-    void write(Instant due, Optional<Manifest> newest) throws IOException {
+    private final Path file;
+private final String store;
+private String ofBackups = "";
+private String ofLog = "";
+
+MetricsFile(Path file, String store) {
+this.file = file;
+this.store = store;
+}
+
+synchronized void delete() throws IOException {
+ofBackups = "";
+Files.deleteIfExists(file);
+}
+
+synchronized void write(Instant due, Optional<Manifest> newest) throws IOException {
         var text = new StringBuilder();
         add(
                 text,
-                "due_timestamp_seconds",
+                "keep_due_timestamp_seconds",
                 "When the next backup is due. A past time means it is overdue.",
                 seconds(due));
         newest.ifPresent(manifest -> {
             add(
                     text,
-                    "last_success_timestamp_seconds",
+                    "keep_last_success_timestamp_seconds",
                     "When the newest backup completed.",
                     seconds(manifest.time().finished()));
             add(
                     text,
-                    "last_size_bytes",
+                    "keep_last_size_bytes",
                     "Snapshot size of the newest backup, before compression and encryption.",
                     String.valueOf(manifest.plain().size()));
             add(
                     text,
-                    "last_revision",
+                    "keep_last_revision",
                     "Revision of the newest backup.",
                     String.valueOf(manifest.snapshot().revision()));
         });
-        Path temporary = file.resolveSibling(file.getFileName() + ".new");
-        Files.writeString(temporary, text);
+        ofBackups = text.toString();
+replace();
+}
+
+synchronized void writeLog(Optional<LogStatus> log, Instant now) throws IOException {
+var text = new StringBuilder();
+log.ifPresent(status -> {
+RestoreWindow window = status.window();
+add(text, "continuous_recording", "1 while changes are recorded and can be restored.", status.recording() ? "1" : "0");
+status.safeUntil().ifPresent(time -> add(text, "continuous_lag_seconds", "Seconds of writes that may not be stored.",
+ String.valueOf(Math.max(0, Duration.between(time, now).toSeconds()))));
+window.last().ifPresent(last -> {
+add(text, "continuous_first_restorable_timestamp_seconds", "The earliest time that can be restored.", seconds(window.ranges().getFirst().from()));
+add(text, "continuous_last_restorable_timestamp_seconds", "The latest time that can be restored.", seconds(last.to()));
+});
+add(text, "continuous_gaps", "Periods that cannot be restored.", String.valueOf(window.gaps().size()));
+add(text, "continuous_stored_bytes", "Size of the stored changes.", String.valueOf(window.bytes()));
+});
+ofLog = text.toString();
+// Until the due time is known, the last process's file must go on showing an overdue backup.
+if (!ofBackups.isEmpty()) {
+replace();
+}
+}
+
+private void replace() throws IOException {
+Path temporary = file.resolveSibling(file.getFileName() + ".new");
+        Files.writeString(temporary, ofBackups + ofLog);
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 

@@ -1,5 +1,8 @@
 package dev.rekindle.controller.node;
 
+import dev.rekindle.backup.log.ChangeLog;
+import dev.rekindle.backup.log.LogIndex;
+import dev.rekindle.backup.log.LogRetention;
 import dev.rekindle.api.Reason;
 import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
@@ -48,7 +51,8 @@ final class BucketCopier implements AutoCloseable {
     private static final Duration LIST_INTERVAL = Duration.ofHours(1);
 
     private final String name;
-    private final Destinations destinations;
+    private final CopyTarget target;
+private final SegmentCopier segments;
     private final ObjectStore local;
     private final ObjectPrefix directory;
     private final Runnable listener;
@@ -57,20 +61,21 @@ final class BucketCopier implements AutoCloseable {
     private final WorkLoop loop;
 
     private volatile RetentionPolicy retention = RetentionPolicy.EVERYTHING;
-    private volatile CopyState state;
+    private volatile Optional<Duration> logWindow = Optional.empty();
+private volatile CopyState state;
 
     // Only the loop's thread uses these.
     private final Map<String, CopyState.Failure> failures = new HashMap<>();
-    private @Nullable OpenDestination open;
     private Duration retryInterval = MIN_RETRY_INTERVAL;
 
     /** The listener is called when the state may have changed. */
     BucketCopier(String name, Destinations destinations, ObjectStore local, AgentSettings settings, Runnable listener) {
         this.name = name;
-        this.destinations = destinations;
+        this.target = new CopyTarget(name, destinations);
         this.local = local;
         this.directory = new ObjectPrefix(ControlPlaneNames.COPY_PREFIX + settings.node() + "/");
         this.listener = listener;
+this.segments = new SegmentCopier(name, destinations, local, directory, listener);
         this.clock = settings.clock();
         this.pruneJob = new PruneJob(clock);
         this.state = CopyState.unknown(name);
@@ -78,10 +83,15 @@ final class BucketCopier implements AutoCloseable {
     }
 
     CopyState state() {
-        return state;
+        CopyState known = state;
+return new CopyState(name, known.stored(), known.failures(), segments.problem());
     }
 
-    void setRetention(RetentionPolicy policy) {
+    void setRetention(RetentionPolicy policy, Optional<Duration> window) {
+if (logWindow.isEmpty() && window.isPresent()) {
+segments.start();
+}
+logWindow = window;
         retention = policy;
     }
 
@@ -99,7 +109,7 @@ final class BucketCopier implements AutoCloseable {
         // If the store fails, all of these count as failed, and so are copied later even after a newer one.
         var pending = new ArrayDeque<>(pending(backups, now));
         try {
-            OpenDestination destination = destination();
+            OpenDestination destination = target.reopen();
             list(destination);
             pending = new ArrayDeque<>(pending(backups, now));
             boolean hasCopied = false;
@@ -144,38 +154,10 @@ final class BucketCopier implements AutoCloseable {
                 .toList();
     }
 
-    /** Opens the destination as it is now. While the API server is down, its last settings and credentials apply. */
-    private OpenDestination destination() throws ProblemException {
-        try {
-            OpenDestination current = destinations.openForControlPlane(name);
-            closeDestination();
-            open = current;
-            return current;
-        } catch (ProblemException | KubernetesClientException e) {
-            if (open != null
-                    && (e instanceof KubernetesClientException || e.getCause() instanceof KubernetesClientException)) {
-                return open;
-            }
-            closeDestination();
-            throw e;
-        }
-    }
-
     /** Returns false if this backup cannot be copied, and throws if the store fails. */
     private boolean copy(OpenDestination destination, CatalogueEntry entry) throws IOException, ProblemException {
-        ManifestSigner signer = destination.signer().orElseThrow();
-        byte[] sample = new byte[1];
-        if (!destination
-                .verifier()
-                .orElseThrow()
-                .check(sample, Optional.of(signer.sign(sample).write()), name)
-                .permits()) {
-            throw new ProblemException(
-                    Reason.SIGNATURE_INVALID,
-                    "controlPlane.trustedKeys of destination " + name + " lacks the signing key " + signer.keyId()
-                            + ", so no restore would take the copy; correct either");
-        }
-        try {
+        ManifestSigner signer = target.signer(destination);
+try {
             new EncryptingCopy(local, destination.store(), destination.encoding(), signer).run(entry, directory);
         } catch (CopyException | SnapshotCorruptException | EncodingException e) {
             failed(entry, e, true);
@@ -194,7 +176,13 @@ final class BucketCopier implements AutoCloseable {
     }
 
     private void prune(OpenDestination destination) throws IOException {
-        PruneJob.Pass pass = pruneJob.run(destination.store(), list(destination), retention);
+        Optional<Duration> window = logWindow;
+if (window.isPresent()) {
+// This comes first, because it pins the backups that the changes need.
+var log = new ChangeLog(destination.store(), directory, destination.verifier(), List.of());
+LogRetention.plan(LogIndex.read(log), clock.instant(), window.get()).apply(log);
+}
+PruneJob.Pass pass = pruneJob.run(destination.store(), list(destination), retention);
         pass.notes()
                 .forEach(note -> LOG.atWarn().addKeyValue("destination", name).log("retention: {}", note));
         for (PruneReport.Pruned pruned : pass.report().pruned()) {
@@ -225,20 +213,14 @@ final class BucketCopier implements AutoCloseable {
     }
 
     private void publish(Optional<Map<String, CatalogueEntry>> stored) {
-        state = new CopyState(name, stored, Map.copyOf(failures));
+        state = new CopyState(name, stored, Map.copyOf(failures), Optional.empty());
         listener.run();
-    }
-
-    private void closeDestination() {
-        if (open != null) {
-            open.close();
-            open = null;
-        }
     }
 
     @Override
     public void close() {
         loop.close();
-        closeDestination();
+        segments.close();
+target.close();
     }
 }

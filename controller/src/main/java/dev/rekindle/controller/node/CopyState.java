@@ -21,13 +21,14 @@ import java.util.stream.Stream;
  *
  * @param stored the verified copies; empty until the bucket has been listed
  * @param failures why backups are not copied yet
+ * @param logProblem why recorded changes are not copied
  */
-record CopyState(String destination, Optional<Map<String, CatalogueEntry>> stored, Map<String, Failure> failures) {
+record CopyState(String destination, Optional<Map<String, CatalogueEntry>> stored, Map<String, Failure> failures, Optional<ProblemException> logProblem) {
     /** The last of the failed attempts to copy one backup. */
     record Failure(ProblemException problem, int attempts, boolean isFinal) {}
 
     static CopyState unknown(String destination) {
-        return new CopyState(destination, Optional.empty(), Map.of());
+        return new CopyState(destination, Optional.empty(), Map.of(), Optional.empty());
     }
 
     /** Returns the name of the manifest, which a backup and its copy share. */
@@ -77,7 +78,7 @@ record CopyState(String destination, Optional<Map<String, CatalogueEntry>> store
                 .takeWhile(backup -> !stored.orElse(Map.of()).containsKey(idOf(backup)))
                 .flatMap(backup -> Stream.ofNullable(failures.get(idOf(backup))))
                 .map(Failure::problem)
-                .findFirst();
+                .findFirst().or(() -> logProblem);
         return new CopyStanding(
                 destination,
                 lastCopied.orElse(null),

@@ -92,15 +92,14 @@ public final class NodeAgent implements AutoCloseable {
         }
         NodeDisk disk = NodeDisk.read(settings, store);
         Instant now = settings.clock().instant();
-        List<CopyState> copies = followCopies(api.schedule().map(EtcdBackupSchedule::getSpec));
+        var files = new AgentFiles(settings.directory());
+KeepPlan scheduled = NodePlan.of(api, settings.node(), files.plan(), now);
+List<CopyState> copies = followCopies(api.schedule().map(EtcdBackupSchedule::getSpec), scheduled.logWindow());
         var list = new BackupList(client, api, disk, store, copies, now);
         list.update();
 
-        var files = new AgentFiles(settings.directory());
-        var plan = new KeepPlan(
-                NodePlan.schedule(api, settings.node(), files.plan().schedule(), now),
-                new BackupRequests(client, api, disk, now).claim());
-        try {
+        KeepPlan plan = scheduled.withRequests(new BackupRequests(client, api, disk, now).claim());
+try {
             files.write(plan);
             list.addMissing();
         } finally {
@@ -111,7 +110,7 @@ public final class NodeAgent implements AutoCloseable {
                     .orElse(started);
             api.schedule()
                     .ifPresent(schedule ->
-                            report(schedule, api, new OwnStanding(disk, copies, list::nameOf, activeSince, now)));
+                            report(schedule, api, new OwnStanding(disk, copies, list::nameOf, plan.logWindow(), activeSince, now)));
         }
         return api.backups().stream().anyMatch(BackupList::isOpenRequest)
                 ? REQUEST_POLL_INTERVAL
@@ -127,13 +126,13 @@ public final class NodeAgent implements AutoCloseable {
                     live.setStatus(new ScheduleSummary(live, api, own.now())
                             .with(
                                     settings.node(),
-                                    before -> own.after(before, live.getSpec().suspend())));
+                                    before -> own.after(before, live.getSpec())));
                     return live;
                 });
     }
 
     /** Starts and stops copiers as the schedule says, and returns their states. */
-    private List<CopyState> followCopies(Optional<EtcdBackupScheduleSpec> spec) {
+    private List<CopyState> followCopies(Optional<EtcdBackupScheduleSpec> spec, Optional<Duration> logWindow) {
         List<String> wanted = spec.map(found -> found.template().copies()).orElse(List.of());
         copiers.forEach((name, copier) -> {
             if (!wanted.contains(name)) {
@@ -146,7 +145,7 @@ public final class NodeAgent implements AutoCloseable {
             boolean isNew = !copiers.containsKey(name);
             BucketCopier copier = copiers.computeIfAbsent(
                     name, _ -> new BucketCopier(name, destinations, store, settings, apiLoop::wake));
-            copier.setRetention(NodePlan.copyRetention(spec.orElseThrow()));
+            copier.setRetention(NodePlan.copyRetention(spec.orElseThrow()), logWindow);
             if (isNew) {
                 copier.wake();
             }

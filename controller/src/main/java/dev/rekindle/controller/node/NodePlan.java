@@ -1,5 +1,6 @@
 package dev.rekindle.controller.node;
 
+import java.time.Duration;
 import dev.rekindle.api.backup.MemberComparison;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
@@ -21,9 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class NodePlan {
     private NodePlan() {}
 
-    /** Returns the node's schedule. If the cluster's is deleted or invalid, the last one stays: the defaults might keep fewer backups. */
-    static Optional<KeepPlan.Schedule> schedule(
-            ApiState api, String node, Optional<KeepPlan.Schedule> last, Instant now) {
+    /** Returns the node's plan with the last requests. If the schedule is deleted or invalid, the last one stays: the defaults might keep fewer backups. */
+static KeepPlan of(ApiState api, String node, KeepPlan last, Instant now) {
         Optional<EtcdBackupScheduleSpec> valid =
                 api.schedule().filter(schedule -> defect(schedule).isEmpty()).map(EtcdBackupSchedule::getSpec);
         if (valid.isEmpty()) {
@@ -33,18 +33,20 @@ final class NodePlan {
         ZoneId zone = ZoneId.of(spec.timeZone());
         boolean suspended =
                 spec.suspend() || !api.select(spec.template().source()).contains(node);
-        Instant countsFrom = last.filter(same -> same.cron().equals(spec.schedule())
+        Instant countsFrom = last.schedule().filter(same -> same.cron().equals(spec.schedule())
                         && same.zone().equals(zone)
                         && same.suspended() == suspended)
                 .map(KeepPlan.Schedule::countsFrom)
                 .orElse(now);
-        return Optional.of(new KeepPlan.Schedule(
+        var schedule = new KeepPlan.Schedule(
                 spec.schedule(),
                 zone,
                 suspended,
                 countsFrom,
                 policy(spec, spec.retention()),
-                options(spec.template().memberComparison(), spec.template().timeout())));
+                options(spec.template().memberComparison(), spec.template().timeout()));
+Optional<Duration> window = Optional.ofNullable(spec.continuous()).map(continuous -> DurationText.parse(continuous.window()));
+return new KeepPlan(Optional.of(schedule), last.requests(), window.filter(_ -> !suspended), window.or(last::logWindow));
     }
 
     /** Returns why the nodes cannot follow a schedule. */

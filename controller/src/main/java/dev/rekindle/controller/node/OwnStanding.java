@@ -1,5 +1,8 @@
 package dev.rekindle.controller.node;
 
+import dev.rekindle.api.schedule.Continuous;
+import dev.rekindle.api.schedule.ContinuousReport;
+import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.api.schedule.NodeStanding;
 import dev.rekindle.api.schedule.ScheduledRun;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
@@ -26,14 +29,15 @@ record OwnStanding(
         NodeDisk disk,
         List<CopyState> copies,
         Function<CatalogueEntry, String> names,
-        Instant activeSince,
+        Optional<Duration> logWindow, Instant activeSince,
         Instant now) {
     /** An unchanged entry is written this often, to show that the node is alive. */
     static final Duration REPORT_INTERVAL = Duration.ofSeconds(50);
 
     private static final Duration OVERDUE_TIMEOUT = Duration.ofMinutes(2);
 
-    NodeStanding after(NodeStanding before, boolean isSuspended) {
+    /** Returns {@code before} if nothing needs to be written. A new entry still has its activity. */
+NodeStanding after(NodeStanding before, EtcdBackupScheduleSpec spec) {
         KeepReport report = disk.report();
         Optional<CatalogueEntry> newest = disk.backups().stream()
                 .filter(entry -> entry.verified() && !entry.time().isAfter(now))
@@ -43,7 +47,7 @@ record OwnStanding(
                         newest.filter(entry -> entry.time().isAfter(run.time())).isEmpty())
                 .map(KeepReport.FailedRun::message)
                 .or(this::overdue)
-                .filter(_ -> !isSuspended);
+                .filter(_ -> !spec.suspend());
         var standing = NodeStandingBuilder.builder(before)
                 .nextScheduleTime(report.due().map(OwnStanding::seconds).orElse(null))
                 .lastSuccess(newest.map(entry -> new ScheduledRun(
@@ -57,11 +61,13 @@ record OwnStanding(
                         .map(state -> state.standing(disk.backups(), before.copies()))
                         .toList())
                 .problem(problem.map(StatusText::truncate).orElse(null));
-        boolean isRecent = before.reportTime() != null
+        String window = Optional.ofNullable(spec.continuous()).map(Continuous::window).or(() -> Optional.ofNullable(before.continuous()).map(ContinuousReport::window)).orElseGet(() -> logWindow.orElse(Duration.ZERO).toMinutes() + "m");
+ContinuousReport continuous = NodeRecording.of(report, window, now).orElse(null);
+boolean isRecent = before.reportTime() != null
                 && Duration.between(before.reportTime(), now).abs().compareTo(REPORT_INTERVAL) < 0;
-        return isRecent && standing.build().equals(before)
+        return isRecent && standing.build().equals(before) && NodeRecording.state(continuous).equals(NodeRecording.state(before.continuous()))
                 ? before
-                : standing.reportTime(seconds(now)).freeBytes(disk.freeBytes()).build();
+                : standing.reportTime(seconds(now)).freeBytes(disk.freeBytes()).continuous(continuous).build();
     }
 
     private ScheduledRun run(KeepReport.FailedRun run) {

@@ -1,5 +1,7 @@
 package dev.rekindle.controller.node;
 
+import java.util.ArrayList;
+import dev.rekindle.api.schedule.ContinuousReport;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.schedule.CopyStanding;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
@@ -48,12 +50,16 @@ record ScheduleSummary(EtcdBackupSchedule schedule, ApiState api, Instant now) {
                 Stream.concat(success.stream(), failure.stream()).max(byTime);
         Verdict verdict = verdict(nodes);
         long generation = schedule.getMetadata().getGeneration();
-        return EtcdBackupScheduleStatusBuilder.builder()
+        var builder = new Conditions(before().conditions(), generation, now);
+var conditions = new ArrayList<>(builder.forReason(verdict.reason(), verdict.message()));
+if (spec.continuous() != null) {
+conditions.add(NodeRecording.condition(builder, nodes, spec.suspend()));
+}
+return EtcdBackupScheduleStatusBuilder.builder()
                 .observedGeneration(generation)
-                .nodes(nodes)
+                .nodes(nodes.stream().map(each -> changeRecording(each, report -> NodeRecording.withActivity(report, List.of()))).toList())
                 .message(StatusText.truncate(verdict.message()))
-                .conditions(new Conditions(before().conditions(), generation, now)
-                        .forReason(verdict.reason(), verdict.message()))
+                .conditions(conditions).continuous(NodeRecording.best(nodes).map(this::withKnownActivity).orElse(null))
                 .lastSuccess(success.orElse(null))
                 .lastFailure(failure.orElse(null))
                 .lastRun(last.orElse(null))
@@ -75,7 +81,18 @@ record ScheduleSummary(EtcdBackupSchedule schedule, ApiState api, Instant now) {
                 .build();
     }
 
-    private @Nullable MissedRun lastMissed(List<NodeStanding> nodes) {
+    /** Only the entry that this agent has just written has its activity. */
+private ContinuousReport withKnownActivity(ContinuousReport report) {
+ContinuousReport known = before().continuous();
+return report.activity().isEmpty() && known != null ? NodeRecording.withActivity(report, known.activity()) : report;
+}
+
+private static NodeStanding changeRecording(NodeStanding node, UnaryOperator<ContinuousReport> change) {
+ContinuousReport report = node.continuous();
+return report == null ? node : NodeStandingBuilder.builder(node).continuous(change.apply(report)).build();
+}
+
+private @Nullable MissedRun lastMissed(List<NodeStanding> nodes) {
         for (NodeStanding node : nodes) {
             Long known = reported(node.name()).missedRuns();
             if (known != null && node.missedRuns() != null && node.missedRuns() > known) {
@@ -108,9 +125,10 @@ record ScheduleSummary(EtcdBackupSchedule schedule, ApiState api, Instant now) {
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         Instant since = Objects.requireNonNullElse(standing.reportTime(), expectedSince);
-        return since.plus(SILENCE_TIMEOUT).isBefore(now)
-                ? NodeStandingBuilder.builder(standing)
-                        .problem("the node has not reported since " + since + "; " + CHECK_PODS)
+        String problem = "the node has not reported since " + since + "; " + CHECK_PODS;
+return since.plus(SILENCE_TIMEOUT).isBefore(now)
+                ? NodeStandingBuilder.builder(changeRecording(standing, report -> NodeRecording.stopped(report, problem)))
+                        .problem(problem)
                         .build()
                 : standing;
     }

@@ -1,5 +1,11 @@
 package dev.rekindle.controller.node;
 
+import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
+import dev.rekindle.backup.recorder.LogStatus;
+import dev.rekindle.api.schedule.NodeStanding;
+import java.util.OptionalLong;
+import dev.rekindle.backup.log.RestoreWindow;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
@@ -60,8 +66,26 @@ class NodeStatusTest {
 
         EtcdBackupScheduleStatus status = new ScheduleSummary(
                         schedule, new ApiState(nodes, Optional.of(schedule), List.of()), now)
-                .with("m1", before -> new OwnStanding(disk, List.of(), disk::nameOf, START, now).after(before, false));
+                .with("m1", before -> new OwnStanding(disk, List.of(), disk::nameOf, Optional.empty(), START, now).after(before, schedule.getSpec()));
 
         assertThat(status.message()).startsWith(message);
     }
+
+@Test
+void reportsRecordingOnceAMinuteAndNoticesADeadRecorder() {
+EtcdBackupScheduleSpec spec = Serialization.unmarshal("{\"spec\": {\"schedule\": \"@hourly\", \"continuous\": {}}}", EtcdBackupSchedule.class).getSpec();
+NodeStanding first = recording(0, 0).after(NodeStandingBuilder.builder().name("m1").build(), spec);
+
+assertThat(first).extracting("continuous.recording", "continuous.window").containsExactly(true, "2d");
+assertThat(recording(30, 30).after(first, spec)).isEqualTo(first);
+assertThat(recording(45, 55).after(first, spec)).extracting("continuous.reportTime", "continuous.lagSeconds").containsExactly(START.plusSeconds(45), 0L);
+assertThat(recording(0, 90).after(first, spec)).extracting("continuous.recording", "continuous.lagSeconds").containsExactly(false, 90L);
+}
+
+private static OwnStanding recording(int reportedSecond, int second) {
+Optional<Instant> time = Optional.of(START.plusSeconds(reportedSecond));
+var status = new LogStatus(true, Optional.empty(), time, RestoreWindow.EMPTY, OptionalLong.empty(), List.of());
+var disk = new NodeDisk("m1", List.of(), KeepReport.NONE.withContinuous(Optional.of(status)).withContinuousTime(time), 0);
+return new OwnStanding(disk, List.of(), disk::nameOf, Optional.empty(), START, START.plusSeconds(second));
+}
 }
