@@ -1,15 +1,15 @@
 package dev.rekindle.cli;
 
-import dev.rekindle.backup.log.ChangeLog;
-import dev.rekindle.objectstore.file.FileStore;
-import dev.rekindle.backup.log.LogIndex;
-import dev.rekindle.objectstore.ObjectPrefix;
-import dev.rekindle.backup.log.RestorePoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rekindle.backup.log.ChangeLog;
+import dev.rekindle.backup.log.LogIndex;
+import dev.rekindle.backup.log.RestorePoint;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
@@ -96,31 +96,38 @@ class KeepIT {
     }
 
     @Test
-void recordsChangesAndStoresTheLastWhenItIsStopped(@EtcdBinary EtcdProcess etcd) throws IOException {
-Path metrics = directory.resolve("keep.prom");
-try (RunningCommand keep = keep(etcd, "--continuous", "--metrics-file=" + metrics).start();
-FileStore store = FileStore.open(backups)) {
-awaitOutput(keep, "recording every change");
-assertThat(metrics).content().contains("rekindle_continuous_recording{store=\"file://" + backups + "/\"} 1");
-long revision = etcd.api().put("last", "write");
-keep.process().destroy();
+    void recordsChangesAndStoresTheLastWhenItIsStopped(@EtcdBinary EtcdProcess etcd) throws IOException {
+        Path metrics = directory.resolve("keep.prom");
+        try (RunningCommand keep =
+                        keep(etcd, "--continuous", "--metrics-file=" + metrics).start();
+                FileStore store = FileStore.open(backups)) {
+            awaitOutput(keep, "recording every change");
+            assertThat(metrics)
+                    .content()
+                    .contains("etcd_backup_continuous_recording{store=\"file://" + backups + "/\"} 1");
+            long revision = etcd.api().put("last", "write");
+            keep.process().destroy();
 
-assertThat(keep.await(DEADLINE).exit()).isEqualTo(TERMINATED);
-assertThat(LogIndex.read(new ChangeLog(store, ObjectPrefix.ROOT)).resolve(new RestorePoint.AtEnd()).revision()).isEqualTo(revision);
-assertThat(metrics).content().containsPattern("rekindle_continuous_recording.* 0\n");
-}
-}
+            assertThat(keep.await(DEADLINE).exit()).isEqualTo(TERMINATED);
+            assertThat(LogIndex.read(new ChangeLog(store, ObjectPrefix.ROOT))
+                            .resolve(new RestorePoint.AtEnd())
+                            .revision())
+                    .isEqualTo(revision);
+            assertThat(metrics).content().containsPattern("etcd_backup_continuous_recording.* 0\n");
+        }
+    }
 
-@Test
-void recordsNothingOnAFullVolume(@EtcdBinary EtcdProcess etcd) throws IOException {
-try (RunningCommand keep = keep(etcd, "--continuous", "--min-free=900000TB").start()) {
-awaitOutput(keep, "would leave less free space than --min-free");
-awaitOutput(keep, "continuous backup: ");
-assertThat(names()).isEmpty();
-}
-}
+    @Test
+    void recordsNothingOnAFullVolume(@EtcdBinary EtcdProcess etcd) throws IOException {
+        try (RunningCommand keep =
+                keep(etcd, "--continuous", "--min-free=900000TB").start()) {
+            awaitOutput(keep, "would leave less free space than --min-free");
+            awaitOutput(keep, "continuous backup: ");
+            assertThat(names()).isEmpty();
+        }
+    }
 
-/** Simulates a volume that is mounted after the container has started. */
+    /** Simulates a volume that is mounted after the container has started. */
     @Test
     void retriesAfterFailure(@EtcdBinary EtcdProcess etcd) throws IOException {
         Files.delete(backups);
@@ -146,7 +153,7 @@ assertThat(names()).isEmpty();
     @CsvSource({
         "--schedule=60 * * * *, --to=file:///tmp/, --schedule '60 * * * *' is invalid",
         "--continuous, --window=36d, --window must be from 1m to 35d",
-"--schedule=@daily, --to=s3://backups/m1/, --min-free requires a file:/// store",
+        "--schedule=@daily, --to=s3://backups/m1/, --min-free requires a file:/// store",
         "--schedule=@daily, --to=/var/backups/, expected a store URL",
     })
     void exitsOnInvalidOptions(String schedule, String to, String message) {

@@ -1,17 +1,16 @@
 package dev.rekindle.cli;
 
-import dev.rekindle.backup.recorder.LogStatus;
-import dev.rekindle.testing.Sampled;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.backup.BackupOptions;
 import dev.rekindle.backup.node.AgentFiles;
 import dev.rekindle.backup.node.KeepPlan;
 import dev.rekindle.backup.node.KeepReport;
+import dev.rekindle.backup.recorder.LogStatus;
 import dev.rekindle.backup.retention.RetentionPolicy;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.RunningCommand;
+import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,6 +21,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,35 +66,44 @@ class KeepWithAgentIT {
     }
 
     @Test
-@Sampled(oneIn = 4)
-void startsAndStopsRecordingAndLetsTheLogAgeOut(@TempDir Path directory) throws IOException {
-try (EtcdHosts hosts = EtcdHosts.start(directory, 1)) {
-EtcdHosts.Host host = hosts.host(1);
-var files = new AgentFiles(Files.createDirectories(host.path("/var/lib/rekindle")));
-Optional<KeepPlan.Schedule> schedule = plan(false, "none").schedule();
-try (RunningCommand keep = host.start("keep", "--control-plane", "--with-agent", "--min-free", "1MiB")) {
-await(files, keep, _ -> keep.output().contains("the next backup starts"));
-Optional<Duration> day = Optional.of(Duration.ofDays(1));
-files.write(new KeepPlan(schedule, List.of(), day, day));
-await(files, keep, report -> report.continuous().filter(LogStatus::recording).isPresent());
+    @Sampled(oneIn = 4)
+    void startsAndStopsRecordingAndLetsTheLogAgeOut(@TempDir Path directory) throws IOException {
+        try (EtcdHosts hosts = EtcdHosts.start(directory, 1)) {
+            EtcdHosts.Host host = hosts.host(1);
+            var files = new AgentFiles(Files.createDirectories(host.path("/var/lib/rekindle")));
+            Optional<KeepPlan.Schedule> schedule = plan(false, "none").schedule();
+            try (RunningCommand keep = host.start("keep", "--control-plane", "--with-agent", "--min-free", "1MiB")) {
+                await(files, keep, _ -> keep.output().contains("the next backup starts"));
+                Optional<Duration> day = Optional.of(Duration.ofDays(1));
+                files.write(new KeepPlan(schedule, List.of(), day, day));
+                await(
+                        files,
+                        keep,
+                        report ->
+                                report.continuous().filter(LogStatus::recording).isPresent());
 
-var off = new KeepPlan(schedule, List.of(), Optional.empty(), Optional.of(Duration.ofMillis(1)));
-files.write(off);
-KeepReport stopped = await(files, keep, _ -> keep.output().contains("stopped; restorable to"));
-assertThat(stopped.continuous().orElseThrow().recording()).isFalse();
-Instant end = stopped.continuous().orElseThrow().window().last().orElseThrow().to();
-await(files, keep, _ -> Instant.now().isAfter(end.plusSeconds(1)));
+                var off = new KeepPlan(schedule, List.of(), Optional.empty(), Optional.of(Duration.ofMillis(1)));
+                files.write(off);
+                KeepReport stopped = await(files, keep, _ -> keep.output().contains("stopped; restorable to"));
+                assertThat(stopped.continuous().orElseThrow().recording()).isFalse();
+                Instant end = stopped.continuous()
+                        .orElseThrow()
+                        .window()
+                        .last()
+                        .orElseThrow()
+                        .to();
+                await(files, keep, _ -> Instant.now().isAfter(end.plusSeconds(1)));
 
-files.write(off.withRequests(plan(false, "later").requests()));
-await(files, keep, report -> report.continuous().isEmpty());
-}
-try (Stream<Path> left = Files.walk(files.directory().resolve("change_log"))) {
-assertThat(left).noneMatch(Files::isRegularFile);
-}
-}
-}
+                files.write(off.withRequests(plan(false, "later").requests()));
+                await(files, keep, report -> report.continuous().isEmpty());
+            }
+            try (Stream<Path> left = Files.walk(files.directory().resolve("change_log"))) {
+                assertThat(left).noneMatch(Files::isRegularFile);
+            }
+        }
+    }
 
-private static KeepPlan plan(boolean suspended, String request) {
+    private static KeepPlan plan(boolean suspended, String request) {
         return new KeepPlan(
                 Optional.of(new KeepPlan.Schedule(
                         "@yearly",
@@ -103,7 +112,9 @@ private static KeepPlan plan(boolean suspended, String request) {
                         Instant.EPOCH,
                         RetentionPolicy.EVERYTHING.makesRoom(true),
                         OPTIONS)),
-                List.of(new KeepPlan.Request(request, "uid-" + request, 1, OPTIONS)), Optional.empty(), Optional.empty());
+                List.of(new KeepPlan.Request(request, "uid-" + request, 1, OPTIONS)),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static KeepReport await(AgentFiles files, RunningCommand keep, Predicate<KeepReport> condition)

@@ -242,7 +242,7 @@ class NodeAgentIT {
     void copiesEncryptedAndKeepsTheCopyOfALostFile(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) throws IOException {
         PrivateKeys key = PrivateKeys.generate();
         String destination = destination(bucket, key);
-S3Requests s3 = bucket.server().requests();
+        S3Requests s3 = bucket.server().requests();
         String copy = "production/control_plane/m1/backup-20260101T010000Z";
         s3.put(bucket.name(), copy + ".db.enc", "left by a killed agent".getBytes(StandardCharsets.UTF_8));
         backUp("backup", "2026-01-01T01:00:00Z", Optional.empty());
@@ -293,32 +293,38 @@ S3Requests s3 = bucket.server().requests();
     }
 
     @Test
-void reportsAndCopiesRecordedChanges(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) throws IOException {
-patchSchedule("{continuous: {window: 3h}, template: {copies: [" + destination(bucket, PrivateKeys.generate()) + "]}}");
-assertThat(plan().continuousWindow()).contains(Duration.ofHours(3));
-S3Requests s3 = bucket.server().requests();
-try (var keep = new RecordingNode(files, etcd)) {
-keep.write("before");
-keep.awaitCopies(bucket);
-backUp("backup", Instant.now().toString(), Optional.empty());
-long revision = keep.write("a secret");
-keep.report();
-assertThat(keep.awaitCopies(bucket)).noneMatch(segment -> segment.contains("a secret"));
-Await.pollSlowly("the pin", SOON, () -> s3.keys(bucket.name()).stream().anyMatch(name -> name.matches(".*/change_log/.*backup-.*")));
-Await.until("the report", SOON, () -> schedule().continuous() != null);
-assertThat(schedule()).extracting("continuous.lastRevision").isEqualTo(revision);
-assertThat(schedule().conditions().getLast().message()).isEqualTo("1 of 2 nodes record changes");
-assertThat(schedule()).extracting("continuous.activity").isNotEqualTo(List.of());
-assertThat(schedule().nodes().getFirst()).extracting("continuous.activity").isEqualTo(List.of());
-}
-patchSchedule("{continuous: null}");
-assertThat(plan().continuousWindow()).isEmpty();
-assertThat(plan().logWindow()).contains(Duration.ofHours(3));
-assertThat(schedule().conditions()).hasSize(3);
-}
+    void reportsAndCopiesRecordedChanges(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) throws IOException {
+        patchSchedule("{continuous: {window: 3h}, template: {copies: [" + destination(bucket, PrivateKeys.generate())
+                + "]}}");
+        assertThat(plan().continuousWindow()).contains(Duration.ofHours(3));
+        S3Requests s3 = bucket.server().requests();
+        try (var keep = new RecordingNode(files, etcd)) {
+            keep.write("before");
+            keep.awaitCopies(bucket);
+            backUp("backup", Instant.now().toString(), Optional.empty());
+            long revision = keep.write("a secret");
+            keep.report();
+            assertThat(keep.awaitCopies(bucket)).noneMatch(segment -> segment.contains("a secret"));
+            Await.pollSlowly(
+                    "the pin",
+                    SOON,
+                    () -> s3.keys(bucket.name()).stream().anyMatch(name -> name.matches(".*/change_log/.*backup-.*")));
+            Await.until("the report", SOON, () -> schedule().continuous() != null);
+            assertThat(schedule()).extracting("continuous.lastRevision").isEqualTo(revision);
+            assertThat(schedule().conditions().getLast().message()).isEqualTo("1 of 2 nodes record changes");
+            assertThat(schedule()).extracting("continuous.activity").isNotEqualTo(List.of());
+            assertThat(schedule().nodes().getFirst())
+                    .extracting("continuous.activity")
+                    .isEqualTo(List.of());
+        }
+        patchSchedule("{continuous: null}");
+        assertThat(plan().continuousWindow()).isEmpty();
+        assertThat(plan().logWindow()).contains(Duration.ofHours(3));
+        assertThat(schedule().conditions()).hasSize(3);
+    }
 
-private String destination(S3Bucket bucket, PrivateKeys key) throws IOException {
-SigningKeys signing = SigningKeys.generate();
+    private String destination(S3Bucket bucket, PrivateKeys key) throws IOException {
+        SigningKeys signing = SigningKeys.generate();
         site.apply("apiVersion: v1\nkind: Secret\nmetadata: {name: signing, namespace: " + NODES + "}\nstringData: "
                 + Serialization.asJson(Map.of("privateKey", signing.privatePem())));
         return site.store(
@@ -330,9 +336,9 @@ SigningKeys signing = SigningKeys.generate();
                                         PrivateKeys.generate().publicKey().json()),
                                 "signing",
                                 List.of(signing.publicPem()))));
-        }
+    }
 
-private static byte[] decrypt(byte[] stored, Manifest manifest, PrivateKeys key) throws IOException {
+    private static byte[] decrypt(byte[] stored, Manifest manifest, PrivateKeys key) throws IOException {
         Optional<DataKey> dataKey = KeyCheck.dataKey(manifest, List.of(key));
         assertThat(dataKey).isPresent();
         try (InputStream in = Channels.newInputStream(

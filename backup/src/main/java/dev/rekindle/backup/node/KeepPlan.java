@@ -17,14 +17,18 @@ import java.util.Optional;
  * @param continuousWindow present while the node is to record changes
  * @param logWindow the last window, by which the stored changes still age out after that
  */
-public record KeepPlan(Optional<Schedule> schedule, List<Request> requests, Optional<Duration> continuousWindow, Optional<Duration> logWindow) {
+public record KeepPlan(
+        Optional<Schedule> schedule,
+        List<Request> requests,
+        Optional<Duration> continuousWindow,
+        Optional<Duration> logWindow) {
     public static final KeepPlan NONE = new KeepPlan(Optional.empty(), List.of(), Optional.empty(), Optional.empty());
 
     public KeepPlan withRequests(List<Request> others) {
-return new KeepPlan(schedule, others, continuousWindow, logWindow);
-}
+        return new KeepPlan(schedule, others, continuousWindow, logWindow);
+    }
 
-/**
+    /**
      * The node's times and retention.
      *
      * @param countsFrom when the times were last changed or resumed; earlier runs do not count as missed

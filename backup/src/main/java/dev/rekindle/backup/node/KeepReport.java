@@ -23,9 +23,12 @@ public record KeepReport(
         long failures,
         long missedRuns,
         List<FailedRun> failedRuns,
-        Map<String, Answer> answers, Optional<LogStatus> continuous, Optional<Instant> continuousTime)
+        Map<String, Answer> answers,
+        Optional<LogStatus> continuous,
+        Optional<Instant> continuousTime)
         implements KeepReportBuilder.With {
-    public static final KeepReport NONE = new KeepReport(Optional.empty(), Optional.empty(), 0, 0, List.of(), Map.of(), Optional.empty(), Optional.empty());
+    public static final KeepReport NONE = new KeepReport(
+            Optional.empty(), Optional.empty(), 0, 0, List.of(), Map.of(), Optional.empty(), Optional.empty());
 
     /**
      * A failed attempt.

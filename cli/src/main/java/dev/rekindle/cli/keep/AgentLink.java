@@ -1,9 +1,9 @@
 package dev.rekindle.cli.keep;
 
-import dev.rekindle.backup.recorder.LogStatus;
 import dev.rekindle.backup.node.AgentFiles;
 import dev.rekindle.backup.node.KeepPlan;
 import dev.rekindle.backup.node.KeepReport;
+import dev.rekindle.backup.recorder.LogStatus;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.recovery.failure.ErrorReports;
@@ -47,14 +47,14 @@ final class AgentLink {
     }
 
     KeepPlan plan() {
-return plan;
-}
+        return plan;
+    }
 
-synchronized void continuous(Optional<LogStatus> status, Instant now) {
-write(report.withContinuous(status).withContinuousTime(status.map(_ -> now)));
-}
+    synchronized void continuous(Optional<LogStatus> status, Instant now) {
+        write(report.withContinuous(status).withContinuousTime(status.map(_ -> now)));
+    }
 
-synchronized List<KeepPlan.Request> openRequests() {
+    synchronized List<KeepPlan.Request> openRequests() {
         return plan.requests().stream()
                 .filter(request -> !report.answers().containsKey(request.uid()))
                 .toList();

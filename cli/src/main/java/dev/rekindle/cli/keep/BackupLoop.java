@@ -16,7 +16,6 @@ import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.recovery.lookup.Stores;
 import dev.rekindle.timetable.Timetable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -40,7 +39,7 @@ final class BackupLoop {
     private final Instant startedAt;
     private final AgentLink agent;
     private final KeepRun backup;
-private final KeepRecorder recorder;
+    private final KeepRecorder recorder;
 
     BackupLoop(KeepTask task, Console console, InstantSource clock) throws IOException {
         this.task = task;
@@ -50,7 +49,7 @@ private final KeepRecorder recorder;
         this.startedAt = clock.instant();
         this.agent = new AgentLink(task.agent(), console);
         this.recorder = new KeepRecorder(task, agent, log, console, clock);
-this.backup = new KeepRun(task, agent, recorder, new PruneJob(clock), log, console, clock);
+        this.backup = new KeepRun(task, agent, recorder, new PruneJob(clock), log, console, clock);
     }
 
     /**
@@ -59,12 +58,12 @@ this.backup = new KeepRun(task, agent, recorder, new PruneJob(clock), log, conso
      * @throws Exception if the thread is interrupted, the options are invalid or stdout is closed
      */
     void run() throws Exception {
-try (recorder) {
-loop();
-}
-}
+        try (recorder) {
+            loop();
+        }
+    }
 
-private void loop() throws Exception {
+    private void loop() throws Exception {
         int failures = 0;
         while (true) {
             agent.refresh();
@@ -73,7 +72,7 @@ private void loop() throws Exception {
             }
             try {
                 Optional<String> baseRequest = recorder.follow();
-if (takeScheduled(failures == 0, baseRequest)) {
+                if (takeScheduled(failures == 0, baseRequest)) {
                     failures = 0;
                 }
             } catch (Exception e) {
@@ -142,8 +141,8 @@ if (takeScheduled(failures == 0, baseRequest)) {
         // A control plane's nodes catch up at once, since the lock keeps them apart.
         Instant start = isFirstAttempt && !task.isControlPlane() ? schedule.start(due, now) : due;
         if (baseRequest.isPresent()) {
-log.baseNeeded(baseRequest.get());
-} else if (start.isAfter(now)) {
+            log.baseNeeded(baseRequest.get());
+        } else if (start.isAfter(now)) {
             log.waiting(start);
         }
         if (baseRequest.isEmpty() && !sleepUntil(start)) {

@@ -1,11 +1,10 @@
 package dev.rekindle.cli.keep;
 
-import java.time.Duration;
-import dev.rekindle.cli.snapshot.TimeConverter;
 import dev.rekindle.backup.ControlPlaneSource;
 import dev.rekindle.backup.node.AgentFiles;
 import dev.rekindle.backup.retention.RetentionPolicy;
 import dev.rekindle.cli.snapshot.EtcdOptions;
+import dev.rekindle.cli.snapshot.TimeConverter;
 import dev.rekindle.cli.store.BackupJob;
 import dev.rekindle.cli.store.BackupOptionsMixin;
 import dev.rekindle.cli.store.RetentionOptions;
@@ -20,6 +19,7 @@ import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.timetable.Timetable;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -41,13 +41,13 @@ import picocli.CommandLine.Option;
             "",
             "With --control-plane, the defaults are --schedule '17 * * * *' --keep-last 24 --keep-daily 7, and --min-free 2GiB for a directory."
                     + " With that retention, the oldest backups give way if the next one would not fit.",
-"",
-"With --continuous, it also records every change in change_log/ beside the backups, for rekindle restore --at, and takes a backup whenever"
- + " the log needs one. In a directory, the log leaves room for the next backup and --min-free, or else a tenth of the volume up to 2GiB."
+            "",
+            "With --continuous, it also records every change in change_log/ beside the backups, for rekindle restore --at, and takes a backup whenever"
+                    + " the log needs one. In a directory, the log leaves room for the next backup and --min-free, or else a tenth of the volume up to 2GiB."
         },
         footer = {
             "  rekindle keep --control-plane",
-"  rekindle keep --endpoints http://127.0.0.1:2379 --to s3://backups/live/ --continuous --window 2d",
+            "  rekindle keep --endpoints http://127.0.0.1:2379 --to s3://backups/live/ --continuous --window 2d",
             "  rekindle keep --endpoints http://127.0.0.1:2379 --to file:///var/backups/ --schedule @hourly \\",
             "      --keep-last 24 --keep-daily 7 --min-free 2GiB",
             "  rekindle keep --endpoints https://10.0.0.1:2379 --cacert ca.crt --cert client.crt \\",
@@ -59,9 +59,9 @@ public final class KeepCommand implements Subcommand {
     private static final int NODE_KEEP_LAST = 24;
     private static final int NODE_KEEP_DAILY = 7;
     static final long NODE_MIN_FREE = 2L << 30;
-private static final Duration DEFAULT_WINDOW = Duration.ofDays(2);
-private static final Duration MIN_WINDOW = Duration.ofMinutes(1);
-private static final Duration MAX_WINDOW = Duration.ofDays(35);
+    private static final Duration DEFAULT_WINDOW = Duration.ofDays(2);
+    private static final Duration MIN_WINDOW = Duration.ofMinutes(1);
+    private static final Duration MAX_WINDOW = Duration.ofDays(35);
 
     @Mixin
     private final EtcdOptions etcd = new EtcdOptions();
@@ -80,12 +80,18 @@ private static final Duration MAX_WINDOW = Duration.ofDays(35);
     @Mixin
     private final RetentionOptions retention = new RetentionOptions();
 
-@Option(names = "--continuous", description = "Record every change between the backups, for a restore to any second.")
-private boolean continuous;
+    @Option(
+            names = "--continuous",
+            description = "Record every change between the backups, for a restore to any second.")
+    private boolean continuous;
 
-@Option(names = "--window", paramLabel = "TIME", converter = TimeConverter.class,
-description = "How long changes are kept, from 1m to 35d (default with --continuous: 2d). Without --continuous, it lets an earlier log age out.")
-private @Nullable Duration window;
+    @Option(
+            names = "--window",
+            paramLabel = "TIME",
+            converter = TimeConverter.class,
+            description =
+                    "How long changes are kept, from 1m to 35d (default with --continuous: 2d). Without --continuous, it lets an earlier log age out.")
+    private @Nullable Duration window;
 
     @Option(
             names = "--min-free",
@@ -123,7 +129,7 @@ private @Nullable Duration window;
     @Override
     public void run(Console console) throws Exception {
         Timetable timetable = timetable();
-Optional<Duration> logWindow = logWindow();
+        Optional<Duration> logWindow = logWindow();
         BackupJob job = backupOptions.job(etcd, console);
         StoreUrl url = job.url();
         InstantSource clock = InstantSource.system();
@@ -144,21 +150,24 @@ Optional<Duration> logWindow = logWindow();
                 freeSpace,
                 policy,
                 Optional.ofNullable(metrics).map(file -> new MetricsFile(file, url.toString())),
-                agentFiles(job), continuous, logWindow);
+                agentFiles(job),
+                continuous,
+                logWindow);
         new BackupLoop(task, console, clock).run();
     }
 
     private Optional<Duration> logWindow() throws CommandFailedException {
-if (window == null) {
-return continuous ? Optional.of(DEFAULT_WINDOW) : Optional.empty();
-}
-if (window.compareTo(MIN_WINDOW) < 0 || window.compareTo(MAX_WINDOW) > 0) {
-throw ErrorReport.usage("--window must be from 1m to 35d", "for example, use --window 2d").asException();
-}
-return Optional.of(window);
-}
+        if (window == null) {
+            return continuous ? Optional.of(DEFAULT_WINDOW) : Optional.empty();
+        }
+        if (window.compareTo(MIN_WINDOW) < 0 || window.compareTo(MAX_WINDOW) > 0) {
+            throw ErrorReport.usage("--window must be from 1m to 35d", "for example, use --window 2d")
+                    .asException();
+        }
+        return Optional.of(window);
+    }
 
-private Optional<AgentFiles> agentFiles(BackupJob job) throws CommandFailedException {
+    private Optional<AgentFiles> agentFiles(BackupJob job) throws CommandFailedException {
         if (withAgent && job.node().filter(ControlPlaneSource::isStoreOnNode).isEmpty()) {
             throw ErrorReport.usage(
                             "--with-agent needs --control-plane and the node's own directory", "omit it, or omit --to")

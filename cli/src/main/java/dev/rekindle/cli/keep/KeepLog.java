@@ -1,9 +1,9 @@
 package dev.rekindle.cli.keep;
 
-import dev.rekindle.backup.recorder.LogStatus;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.backup.recorder.LogStatus;
 import dev.rekindle.backup.retention.PruneJob;
 import dev.rekindle.backup.retention.PruneOutcome;
 import dev.rekindle.backup.retention.PruneReport.Pruned;
@@ -94,23 +94,36 @@ final class KeepLog {
     }
 
     void continuous(String message) throws IOException {
-log("ContinuousNote", "continuous backup: " + message, json -> json.writeStringField("note", message));
-}
+        log("ContinuousNote", "continuous backup: " + message, json -> json.writeStringField("note", message));
+    }
 
-void baseNeeded(String why) throws IOException {
-log("BaseNeeded", "taking a full backup for the change log: " + why, json -> json.writeStringField("note", why));
-}
+    void baseNeeded(String why) throws IOException {
+        log(
+                "BaseNeeded",
+                "taking a full backup for the change log: " + why,
+                json -> json.writeStringField("note", why));
+    }
 
-void recording(LogStatus status) throws IOException {
-if (status.recording()) {
-log("Recording", "recording every change" + status.window().last().map(range -> "; restorable without a gap from " + range.from()).orElse(""),
- json -> json.writeNumberField("gaps", status.window().gaps().size()));
-} else {
-log("NotRecording", "new changes cannot be restored" + status.problem().map(why -> ": " + why).orElse(""), _ -> {});
-}
-}
+    void recording(LogStatus status) throws IOException {
+        if (status.recording()) {
+            log(
+                    "Recording",
+                    "recording every change"
+                            + status.window()
+                                    .last()
+                                    .map(range -> "; restorable without a gap from " + range.from())
+                                    .orElse(""),
+                    json -> json.writeNumberField("gaps", status.window().gaps().size()));
+        } else {
+            log(
+                    "NotRecording",
+                    "new changes cannot be restored"
+                            + status.problem().map(why -> ": " + why).orElse(""),
+                    _ -> {});
+        }
+    }
 
-/** Logs a failed backup. */
+    /** Logs a failed backup. */
     void failed(ErrorReport error, Instant retryAt) throws IOException {
         log("Failed", describe(error) + "; retrying at " + seconds(retryAt), json -> {
             details(error, json);

@@ -26,7 +26,14 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /** Makes room, takes one backup and runs retention. */
-record KeepRun(KeepTask task, AgentLink agent, KeepRecorder recorder, PruneJob pruneJob, KeepLog log, Console console, InstantSource clock) {
+record KeepRun(
+        KeepTask task,
+        AgentLink agent,
+        KeepRecorder recorder,
+        PruneJob pruneJob,
+        KeepLog log,
+        Console console,
+        InstantSource clock) {
     /** Takes the backup that an EtcdBackup requests, or else the scheduled one. */
     void run(Optional<KeepPlan.Request> requested) throws Exception {
         KeepSource.SourceState source = task.source().inspect();
@@ -103,7 +110,7 @@ record KeepRun(KeepTask task, AgentLink agent, KeepRecorder recorder, PruneJob p
     /** Runs retention. A failure here does not fail the backup. */
     private void prune(ObjectStore store) throws IOException {
         try {
-recorder.backupCompleted(store);
+            recorder.backupCompleted(store);
             log.retentionDone(pruneJob.run(store, catalogue(store), retention()));
             pruneJob.sweep(store);
         } catch (OutputClosedException e) {

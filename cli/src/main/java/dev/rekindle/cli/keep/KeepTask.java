@@ -1,12 +1,12 @@
 package dev.rekindle.cli.keep;
 
-import java.time.Duration;
 import dev.rekindle.backup.node.AgentFiles;
 import dev.rekindle.backup.retention.RetentionPolicy;
 import dev.rekindle.cli.store.BackupJob;
 import dev.rekindle.cli.store.BackupOptionsMixin;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.timetable.Timetable;
+import java.time.Duration;
 import java.util.Optional;
 
 /** What the flags of {@code keep} ask for. An agent's schedule replaces the timetable, the retention and the window. */
@@ -17,7 +17,9 @@ record KeepTask(
         FreeSpaceCheck freeSpace,
         RetentionPolicy retention,
         Optional<MetricsFile> metrics,
-        Optional<AgentFiles> agent, boolean continuous, Optional<Duration> window) {
+        Optional<AgentFiles> agent,
+        boolean continuous,
+        Optional<Duration> window) {
     KeepSource source() {
         return new KeepSource(job.endpoints(), job.connection());
     }

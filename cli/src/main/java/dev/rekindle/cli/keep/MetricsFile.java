@@ -1,13 +1,13 @@
 package dev.rekindle.cli.keep;
 
-import java.time.Duration;
-import dev.rekindle.backup.recorder.LogStatus;
 import dev.rekindle.backup.log.RestoreWindow;
 import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.backup.recorder.LogStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,91 +17,107 @@ import java.util.Optional;
  * overdue backup after the process has died.
  */
 final class MetricsFile {
-    private static final String PREFIX = "rekindle_";
+    private static final String PREFIX = "rekindle_keep_";
+
+    /** As in the operator, so that the same queries work. */
+    private static final String LOG_PREFIX = "etcd_backup_continuous_";
 
     private final Path file;
-private final String store;
-private String ofBackups = "";
-private String ofLog = "";
+    private final String store;
+    private String ofBackups = "";
+    private String ofLog = "";
 
-MetricsFile(Path file, String store) {
-this.file = file;
-this.store = store;
-}
+    MetricsFile(Path file, String store) {
+        this.file = file;
+        this.store = store;
+    }
 
-synchronized void delete() throws IOException {
-ofBackups = "";
-Files.deleteIfExists(file);
-}
+    synchronized void delete() throws IOException {
+        ofBackups = "";
+        Files.deleteIfExists(file);
+    }
 
-synchronized void write(Instant due, Optional<Manifest> newest) throws IOException {
+    synchronized void write(Instant due, Optional<Manifest> newest) throws IOException {
         var text = new StringBuilder();
         add(
                 text,
-                "keep_due_timestamp_seconds",
+                PREFIX + "due_timestamp_seconds",
                 "When the next backup is due. A past time means it is overdue.",
                 seconds(due));
         newest.ifPresent(manifest -> {
             add(
                     text,
-                    "keep_last_success_timestamp_seconds",
+                    PREFIX + "last_success_timestamp_seconds",
                     "When the newest backup completed.",
                     seconds(manifest.time().finished()));
             add(
                     text,
-                    "keep_last_size_bytes",
+                    PREFIX + "last_size_bytes",
                     "Snapshot size of the newest backup, before compression and encryption.",
                     String.valueOf(manifest.plain().size()));
             add(
                     text,
-                    "keep_last_revision",
+                    PREFIX + "last_revision",
                     "Revision of the newest backup.",
                     String.valueOf(manifest.snapshot().revision()));
         });
         ofBackups = text.toString();
-replace();
-}
+        replace();
+    }
 
-synchronized void writeLog(Optional<LogStatus> log, Instant now) throws IOException {
-var text = new StringBuilder();
-log.ifPresent(status -> {
-RestoreWindow window = status.window();
-add(text, "continuous_recording", "1 while changes are recorded and can be restored.", status.recording() ? "1" : "0");
-status.safeUntil().ifPresent(time -> add(text, "continuous_lag_seconds", "Seconds of writes that may not be stored.",
- String.valueOf(Math.max(0, Duration.between(time, now).toSeconds()))));
-window.last().ifPresent(last -> {
-add(text, "continuous_first_restorable_timestamp_seconds", "The earliest time that can be restored.", seconds(window.ranges().getFirst().from()));
-add(text, "continuous_last_restorable_timestamp_seconds", "The latest time that can be restored.", seconds(last.to()));
-});
-add(text, "continuous_gaps", "Periods that cannot be restored.", String.valueOf(window.gaps().size()));
-add(text, "continuous_stored_bytes", "Size of the stored changes.", String.valueOf(window.bytes()));
-});
-ofLog = text.toString();
-// Until the due time is known, the last process's file must go on showing an overdue backup.
-if (!ofBackups.isEmpty()) {
-replace();
-}
-}
+    synchronized void writeLog(Optional<LogStatus> log, Instant now) throws IOException {
+        var text = new StringBuilder();
+        log.ifPresent(status -> {
+            RestoreWindow window = status.window();
+            add(
+                    text,
+                    LOG_PREFIX + "recording",
+                    "1 while changes are recorded and can be restored.",
+                    status.recording() ? "1" : "0");
+            status.safeUntil()
+                    .ifPresent(time -> add(
+                            text,
+                            LOG_PREFIX + "lag_seconds",
+                            "Seconds of writes that may not be stored.",
+                            String.valueOf(
+                                    Math.max(0, Duration.between(time, now).toSeconds()))));
+            window.last().ifPresent(last -> {
+                add(
+                        text,
+                        LOG_PREFIX + "first_restorable_timestamp_seconds",
+                        "The earliest time that can be restored.",
+                        seconds(window.ranges().getFirst().from()));
+                add(
+                        text,
+                        LOG_PREFIX + "last_restorable_timestamp_seconds",
+                        "The latest time that can be restored.",
+                        seconds(last.to()));
+            });
+            add(
+                    text,
+                    LOG_PREFIX + "gaps",
+                    "Periods that cannot be restored.",
+                    String.valueOf(window.gaps().size()));
+            add(text, LOG_PREFIX + "stored_bytes", "Size of the stored changes.", String.valueOf(window.bytes()));
+        });
+        ofLog = text.toString();
+        // Until the due time is known, the last process's file must go on showing an overdue backup.
+        if (!ofBackups.isEmpty()) {
+            replace();
+        }
+    }
 
-private void replace() throws IOException {
-Path temporary = file.resolveSibling(file.getFileName() + ".new");
+    private void replace() throws IOException {
+        Path temporary = file.resolveSibling(file.getFileName() + ".new");
         Files.writeString(temporary, ofBackups + ofLog);
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
     private void add(StringBuilder text, String name, String help, String value) {
-        text.append("# HELP ")
-                .append(PREFIX)
-                .append(name)
-                .append(' ')
-                .append(help)
-                .append('\n');
-        text.append("# TYPE ").append(PREFIX).append(name).append(" gauge\n");
-        text.append(PREFIX)
-                .append(name)
-                .append("{store=\"")
-                .append(escaped(store))
-                .append("\"} ");
+        text.append("# HELP ").append(name).append(' ').append(help).append('\n');
+
+        text.append("# TYPE ").append(name).append(" gauge\n");
+        text.append(name).append("{store=\"").append(escaped(store)).append("\"} ");
         text.append(value).append('\n');
     }
 

@@ -128,7 +128,10 @@ class BackupLoopIT {
                         timetable,
                         freeSpace,
                         RetentionPolicy.EVERYTHING.with(Keep.last(1)),
-                        Optional.empty(), Optional.empty(), false, Optional.empty()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        false,
+                        Optional.empty()),
                 new Console(Streams.plain(InputStream.nullInputStream(), out, out), new OutputOptions()),
                 time);
         return Thread.ofPlatform().name("keeper").start(() -> runUntilInterrupted(loop));

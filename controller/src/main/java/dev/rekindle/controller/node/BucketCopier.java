@@ -1,8 +1,5 @@
 package dev.rekindle.controller.node;
 
-import dev.rekindle.backup.log.ChangeLog;
-import dev.rekindle.backup.log.LogIndex;
-import dev.rekindle.backup.log.LogRetention;
 import dev.rekindle.api.Reason;
 import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
@@ -10,6 +7,9 @@ import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.copy.CopyException;
 import dev.rekindle.backup.copy.EncryptingCopy;
 import dev.rekindle.backup.encoding.EncodingException;
+import dev.rekindle.backup.log.ChangeLog;
+import dev.rekindle.backup.log.LogIndex;
+import dev.rekindle.backup.log.LogRetention;
 import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.backup.retention.PruneJob;
 import dev.rekindle.backup.retention.PruneReport;
@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +51,7 @@ final class BucketCopier implements AutoCloseable {
 
     private final String name;
     private final CopyTarget target;
-private final SegmentCopier segments;
+    private final SegmentCopier segments;
     private final ObjectStore local;
     private final ObjectPrefix directory;
     private final Runnable listener;
@@ -62,7 +61,7 @@ private final SegmentCopier segments;
 
     private volatile RetentionPolicy retention = RetentionPolicy.EVERYTHING;
     private volatile Optional<Duration> logWindow = Optional.empty();
-private volatile CopyState state;
+    private volatile CopyState state;
 
     // Only the loop's thread uses these.
     private final Map<String, CopyState.Failure> failures = new HashMap<>();
@@ -75,7 +74,7 @@ private volatile CopyState state;
         this.local = local;
         this.directory = new ObjectPrefix(ControlPlaneNames.COPY_PREFIX + settings.node() + "/");
         this.listener = listener;
-this.segments = new SegmentCopier(name, destinations, local, directory, listener);
+        this.segments = new SegmentCopier(name, destinations, local, directory, listener);
         this.clock = settings.clock();
         this.pruneJob = new PruneJob(clock);
         this.state = CopyState.unknown(name);
@@ -84,14 +83,14 @@ this.segments = new SegmentCopier(name, destinations, local, directory, listener
 
     CopyState state() {
         CopyState known = state;
-return new CopyState(name, known.stored(), known.failures(), segments.problem());
+        return new CopyState(name, known.stored(), known.failures(), segments.problem());
     }
 
     void setRetention(RetentionPolicy policy, Optional<Duration> window) {
-if (logWindow.isEmpty() && window.isPresent()) {
-segments.start();
-}
-logWindow = window;
+        if (logWindow.isEmpty() && window.isPresent()) {
+            segments.start();
+        }
+        logWindow = window;
         retention = policy;
     }
 
@@ -157,7 +156,7 @@ logWindow = window;
     /** Returns false if this backup cannot be copied, and throws if the store fails. */
     private boolean copy(OpenDestination destination, CatalogueEntry entry) throws IOException, ProblemException {
         ManifestSigner signer = target.signer(destination);
-try {
+        try {
             new EncryptingCopy(local, destination.store(), destination.encoding(), signer).run(entry, directory);
         } catch (CopyException | SnapshotCorruptException | EncodingException e) {
             failed(entry, e, true);
@@ -177,12 +176,12 @@ try {
 
     private void prune(OpenDestination destination) throws IOException {
         Optional<Duration> window = logWindow;
-if (window.isPresent()) {
-// This comes first, because it pins the backups that the changes need.
-var log = new ChangeLog(destination.store(), directory, destination.verifier(), List.of());
-LogRetention.plan(LogIndex.read(log), clock.instant(), window.get()).apply(log);
-}
-PruneJob.Pass pass = pruneJob.run(destination.store(), list(destination), retention);
+        if (window.isPresent()) {
+            // This comes first, because it pins the backups that the changes need.
+            var log = new ChangeLog(destination.store(), directory, destination.verifier(), List.of());
+            LogRetention.plan(LogIndex.read(log), clock.instant(), window.get()).apply(log);
+        }
+        PruneJob.Pass pass = pruneJob.run(destination.store(), list(destination), retention);
         pass.notes()
                 .forEach(note -> LOG.atWarn().addKeyValue("destination", name).log("retention: {}", note));
         for (PruneReport.Pruned pruned : pass.report().pruned()) {
@@ -221,6 +220,6 @@ PruneJob.Pass pass = pruneJob.run(destination.store(), list(destination), retent
     public void close() {
         loop.close();
         segments.close();
-target.close();
+        target.close();
     }
 }

@@ -23,7 +23,11 @@ import java.util.stream.Stream;
  * @param failures why backups are not copied yet
  * @param logProblem why recorded changes are not copied
  */
-record CopyState(String destination, Optional<Map<String, CatalogueEntry>> stored, Map<String, Failure> failures, Optional<ProblemException> logProblem) {
+record CopyState(
+        String destination,
+        Optional<Map<String, CatalogueEntry>> stored,
+        Map<String, Failure> failures,
+        Optional<ProblemException> logProblem) {
     /** The last of the failed attempts to copy one backup. */
     record Failure(ProblemException problem, int attempts, boolean isFinal) {}
 
@@ -78,7 +82,8 @@ record CopyState(String destination, Optional<Map<String, CatalogueEntry>> store
                 .takeWhile(backup -> !stored.orElse(Map.of()).containsKey(idOf(backup)))
                 .flatMap(backup -> Stream.ofNullable(failures.get(idOf(backup))))
                 .map(Failure::problem)
-                .findFirst().or(() -> logProblem);
+                .findFirst()
+                .or(() -> logProblem);
         return new CopyStanding(
                 destination,
                 lastCopied.orElse(null),

@@ -1,26 +1,27 @@
 package dev.rekindle.controller.node;
 
-import dev.rekindle.controller.destination.Destinations;
-import java.io.IOException;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import dev.rekindle.backup.manifest.ManifestSigner;
-import org.jspecify.annotations.Nullable;
-import dev.rekindle.controller.destination.OpenDestination;
-import java.util.Optional;
-import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.api.Reason;
+import dev.rekindle.backup.manifest.ManifestSigner;
+import dev.rekindle.controller.destination.Destinations;
+import dev.rekindle.controller.destination.OpenDestination;
+import dev.rekindle.controller.status.ProblemException;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /** One thread's access to the destination of a node's copies. */
 final class CopyTarget implements AutoCloseable {
-private final String name;
-private final Destinations destinations;
-private @Nullable OpenDestination open;
+    private final String name;
+    private final Destinations destinations;
+    private @Nullable OpenDestination open;
 
-CopyTarget(String name, Destinations destinations) {
-this.name = name;
-this.destinations = destinations;
-}
+    CopyTarget(String name, Destinations destinations) {
+        this.name = name;
+        this.destinations = destinations;
+    }
 
-/** Opens the destination as it is now. While the API server is down, its last settings and credentials apply. */
+    /** Opens the destination as it is now. While the API server is down, its last settings and credentials apply. */
     OpenDestination reopen() throws ProblemException {
         try {
             OpenDestination current = destinations.openForControlPlane(name);
@@ -38,8 +39,8 @@ this.destinations = destinations;
     }
 
     /** Returns the signer, if a restore would trust it. */
-ManifestSigner signer(OpenDestination destination) throws IOException, ProblemException {
-ManifestSigner signer = destination.signer().orElseThrow();
+    ManifestSigner signer(OpenDestination destination) throws IOException, ProblemException {
+        ManifestSigner signer = destination.signer().orElseThrow();
         byte[] sample = new byte[1];
         if (!destination
                 .verifier()
@@ -52,14 +53,13 @@ ManifestSigner signer = destination.signer().orElseThrow();
                             + ", so no restore would take the copy; correct either");
         }
         return signer;
-}
+    }
 
-@Override
-public void close() {
+    @Override
+    public void close() {
         if (open != null) {
             open.close();
             open = null;
         }
     }
-
-    }
+}

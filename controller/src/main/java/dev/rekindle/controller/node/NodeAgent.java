@@ -93,13 +93,13 @@ public final class NodeAgent implements AutoCloseable {
         NodeDisk disk = NodeDisk.read(settings, store);
         Instant now = settings.clock().instant();
         var files = new AgentFiles(settings.directory());
-KeepPlan scheduled = NodePlan.of(api, settings.node(), files.plan(), now);
-List<CopyState> copies = followCopies(api.schedule().map(EtcdBackupSchedule::getSpec), scheduled.logWindow());
+        KeepPlan scheduled = NodePlan.of(api, settings.node(), files.plan(), now);
+        List<CopyState> copies = followCopies(api.schedule().map(EtcdBackupSchedule::getSpec), scheduled.logWindow());
         var list = new BackupList(client, api, disk, store, copies, now);
         list.update();
 
         KeepPlan plan = scheduled.withRequests(new BackupRequests(client, api, disk, now).claim());
-try {
+        try {
             files.write(plan);
             list.addMissing();
         } finally {
@@ -109,8 +109,10 @@ try {
                     .filter(started::isBefore)
                     .orElse(started);
             api.schedule()
-                    .ifPresent(schedule ->
-                            report(schedule, api, new OwnStanding(disk, copies, list::nameOf, plan.logWindow(), activeSince, now)));
+                    .ifPresent(schedule -> report(
+                            schedule,
+                            api,
+                            new OwnStanding(disk, copies, list::nameOf, plan.logWindow(), activeSince, now)));
         }
         return api.backups().stream().anyMatch(BackupList::isOpenRequest)
                 ? REQUEST_POLL_INTERVAL
@@ -124,9 +126,7 @@ try {
                         .filter(live -> live.getSpec().equals(read.getSpec())),
                 live -> {
                     live.setStatus(new ScheduleSummary(live, api, own.now())
-                            .with(
-                                    settings.node(),
-                                    before -> own.after(before, live.getSpec())));
+                            .with(settings.node(), before -> own.after(before, live.getSpec())));
                     return live;
                 });
     }

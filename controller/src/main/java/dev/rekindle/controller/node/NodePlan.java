@@ -1,6 +1,5 @@
 package dev.rekindle.controller.node;
 
-import java.time.Duration;
 import dev.rekindle.api.backup.MemberComparison;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
@@ -13,6 +12,7 @@ import dev.rekindle.controller.kube.UnknownEnumValues;
 import dev.rekindle.controller.schedule.SpecRetention;
 import dev.rekindle.controller.schedule.SpecTimetable;
 import dev.rekindle.controller.status.ProblemException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
@@ -23,7 +23,7 @@ final class NodePlan {
     private NodePlan() {}
 
     /** Returns the node's plan with the last requests. If the schedule is deleted or invalid, the last one stays: the defaults might keep fewer backups. */
-static KeepPlan of(ApiState api, String node, KeepPlan last, Instant now) {
+    static KeepPlan of(ApiState api, String node, KeepPlan last, Instant now) {
         Optional<EtcdBackupScheduleSpec> valid =
                 api.schedule().filter(schedule -> defect(schedule).isEmpty()).map(EtcdBackupSchedule::getSpec);
         if (valid.isEmpty()) {
@@ -33,7 +33,8 @@ static KeepPlan of(ApiState api, String node, KeepPlan last, Instant now) {
         ZoneId zone = ZoneId.of(spec.timeZone());
         boolean suspended =
                 spec.suspend() || !api.select(spec.template().source()).contains(node);
-        Instant countsFrom = last.schedule().filter(same -> same.cron().equals(spec.schedule())
+        Instant countsFrom = last.schedule()
+                .filter(same -> same.cron().equals(spec.schedule())
                         && same.zone().equals(zone)
                         && same.suspended() == suspended)
                 .map(KeepPlan.Schedule::countsFrom)
@@ -45,8 +46,10 @@ static KeepPlan of(ApiState api, String node, KeepPlan last, Instant now) {
                 countsFrom,
                 policy(spec, spec.retention()),
                 options(spec.template().memberComparison(), spec.template().timeout()));
-Optional<Duration> window = Optional.ofNullable(spec.continuous()).map(continuous -> DurationText.parse(continuous.window()));
-return new KeepPlan(Optional.of(schedule), last.requests(), window.filter(_ -> !suspended), window.or(last::logWindow));
+        Optional<Duration> window =
+                Optional.ofNullable(spec.continuous()).map(continuous -> DurationText.parse(continuous.window()));
+        return new KeepPlan(
+                Optional.of(schedule), last.requests(), window.filter(_ -> !suspended), window.or(last::logWindow));
     }
 
     /** Returns why the nodes cannot follow a schedule. */

@@ -29,7 +29,8 @@ record OwnStanding(
         NodeDisk disk,
         List<CopyState> copies,
         Function<CatalogueEntry, String> names,
-        Optional<Duration> logWindow, Instant activeSince,
+        Optional<Duration> logWindow,
+        Instant activeSince,
         Instant now) {
     /** An unchanged entry is written this often, to show that the node is alive. */
     static final Duration REPORT_INTERVAL = Duration.ofSeconds(50);
@@ -37,7 +38,7 @@ record OwnStanding(
     private static final Duration OVERDUE_TIMEOUT = Duration.ofMinutes(2);
 
     /** Returns {@code before} if nothing needs to be written. A new entry still has its activity. */
-NodeStanding after(NodeStanding before, EtcdBackupScheduleSpec spec) {
+    NodeStanding after(NodeStanding before, EtcdBackupScheduleSpec spec) {
         KeepReport report = disk.report();
         Optional<CatalogueEntry> newest = disk.backups().stream()
                 .filter(entry -> entry.verified() && !entry.time().isAfter(now))
@@ -61,13 +62,21 @@ NodeStanding after(NodeStanding before, EtcdBackupScheduleSpec spec) {
                         .map(state -> state.standing(disk.backups(), before.copies()))
                         .toList())
                 .problem(problem.map(StatusText::truncate).orElse(null));
-        String window = Optional.ofNullable(spec.continuous()).map(Continuous::window).or(() -> Optional.ofNullable(before.continuous()).map(ContinuousReport::window)).orElseGet(() -> logWindow.orElse(Duration.ZERO).toMinutes() + "m");
-ContinuousReport continuous = NodeRecording.of(report, window, now).orElse(null);
-boolean isRecent = before.reportTime() != null
+        String window = Optional.ofNullable(spec.continuous())
+                .map(Continuous::window)
+                .or(() -> Optional.ofNullable(before.continuous()).map(ContinuousReport::window))
+                .orElseGet(() -> logWindow.orElse(Duration.ZERO).toMinutes() + "m");
+        ContinuousReport continuous = NodeRecording.of(report, window, now).orElse(null);
+        boolean isRecent = before.reportTime() != null
                 && Duration.between(before.reportTime(), now).abs().compareTo(REPORT_INTERVAL) < 0;
-        return isRecent && standing.build().equals(before) && NodeRecording.state(continuous).equals(NodeRecording.state(before.continuous()))
+        return isRecent
+                        && standing.build().equals(before)
+                        && NodeRecording.state(continuous).equals(NodeRecording.state(before.continuous()))
                 ? before
-                : standing.reportTime(seconds(now)).freeBytes(disk.freeBytes()).continuous(continuous).build();
+                : standing.reportTime(seconds(now))
+                        .freeBytes(disk.freeBytes())
+                        .continuous(continuous)
+                        .build();
     }
 
     private ScheduledRun run(KeepReport.FailedRun run) {

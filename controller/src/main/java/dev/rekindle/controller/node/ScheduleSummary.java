@@ -1,8 +1,7 @@
 package dev.rekindle.controller.node;
 
-import java.util.ArrayList;
-import dev.rekindle.api.schedule.ContinuousReport;
 import dev.rekindle.api.Reason;
+import dev.rekindle.api.schedule.ContinuousReport;
 import dev.rekindle.api.schedule.CopyStanding;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
@@ -19,6 +18,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -51,15 +51,19 @@ record ScheduleSummary(EtcdBackupSchedule schedule, ApiState api, Instant now) {
         Verdict verdict = verdict(nodes);
         long generation = schedule.getMetadata().getGeneration();
         var builder = new Conditions(before().conditions(), generation, now);
-var conditions = new ArrayList<>(builder.forReason(verdict.reason(), verdict.message()));
-if (spec.continuous() != null) {
-conditions.add(NodeRecording.condition(builder, nodes, spec.suspend()));
-}
-return EtcdBackupScheduleStatusBuilder.builder()
+        var conditions = new ArrayList<>(builder.forReason(verdict.reason(), verdict.message()));
+        if (spec.continuous() != null) {
+            conditions.add(NodeRecording.condition(builder, nodes, spec.suspend()));
+        }
+        return EtcdBackupScheduleStatusBuilder.builder()
                 .observedGeneration(generation)
-                .nodes(nodes.stream().map(each -> changeRecording(each, report -> NodeRecording.withActivity(report, List.of()))).toList())
+                .nodes(nodes.stream()
+                        .map(each -> changeRecording(each, report -> NodeRecording.withActivity(report, List.of())))
+                        .toList())
                 .message(StatusText.truncate(verdict.message()))
-                .conditions(conditions).continuous(NodeRecording.best(nodes).map(this::withKnownActivity).orElse(null))
+                .conditions(conditions)
+                .continuous(
+                        NodeRecording.best(nodes).map(this::withKnownActivity).orElse(null))
                 .lastSuccess(success.orElse(null))
                 .lastFailure(failure.orElse(null))
                 .lastRun(last.orElse(null))
@@ -82,17 +86,23 @@ return EtcdBackupScheduleStatusBuilder.builder()
     }
 
     /** Only the entry that this agent has just written has its activity. */
-private ContinuousReport withKnownActivity(ContinuousReport report) {
-ContinuousReport known = before().continuous();
-return report.activity().isEmpty() && known != null ? NodeRecording.withActivity(report, known.activity()) : report;
-}
+    private ContinuousReport withKnownActivity(ContinuousReport report) {
+        ContinuousReport known = before().continuous();
+        return report.activity().isEmpty() && known != null
+                ? NodeRecording.withActivity(report, known.activity())
+                : report;
+    }
 
-private static NodeStanding changeRecording(NodeStanding node, UnaryOperator<ContinuousReport> change) {
-ContinuousReport report = node.continuous();
-return report == null ? node : NodeStandingBuilder.builder(node).continuous(change.apply(report)).build();
-}
+    private static NodeStanding changeRecording(NodeStanding node, UnaryOperator<ContinuousReport> change) {
+        ContinuousReport report = node.continuous();
+        return report == null
+                ? node
+                : NodeStandingBuilder.builder(node)
+                        .continuous(change.apply(report))
+                        .build();
+    }
 
-private @Nullable MissedRun lastMissed(List<NodeStanding> nodes) {
+    private @Nullable MissedRun lastMissed(List<NodeStanding> nodes) {
         for (NodeStanding node : nodes) {
             Long known = reported(node.name()).missedRuns();
             if (known != null && node.missedRuns() != null && node.missedRuns() > known) {
@@ -126,8 +136,9 @@ private @Nullable MissedRun lastMissed(List<NodeStanding> nodes) {
                 .orElseThrow();
         Instant since = Objects.requireNonNullElse(standing.reportTime(), expectedSince);
         String problem = "the node has not reported since " + since + "; " + CHECK_PODS;
-return since.plus(SILENCE_TIMEOUT).isBefore(now)
-                ? NodeStandingBuilder.builder(changeRecording(standing, report -> NodeRecording.stopped(report, problem)))
+        return since.plus(SILENCE_TIMEOUT).isBefore(now)
+                ? NodeStandingBuilder.builder(
+                                changeRecording(standing, report -> NodeRecording.stopped(report, problem)))
                         .problem(problem)
                         .build()
                 : standing;

@@ -1,17 +1,15 @@
 package dev.rekindle.controller.node;
 
-import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
-import dev.rekindle.backup.recorder.LogStatus;
-import dev.rekindle.api.schedule.NodeStanding;
-import java.util.OptionalLong;
-import dev.rekindle.backup.log.RestoreWindow;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
+import dev.rekindle.api.schedule.NodeStanding;
 import dev.rekindle.api.schema.Formats;
+import dev.rekindle.backup.log.RestoreWindow;
 import dev.rekindle.backup.node.KeepReport;
+import dev.rekindle.backup.recorder.LogStatus;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -19,7 +17,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,26 +66,42 @@ class NodeStatusTest {
 
         EtcdBackupScheduleStatus status = new ScheduleSummary(
                         schedule, new ApiState(nodes, Optional.of(schedule), List.of()), now)
-                .with("m1", before -> new OwnStanding(disk, List.of(), disk::nameOf, Optional.empty(), START, now).after(before, schedule.getSpec()));
+                .with(
+                        "m1",
+                        before -> new OwnStanding(disk, List.of(), disk::nameOf, Optional.empty(), START, now)
+                                .after(before, schedule.getSpec()));
 
         assertThat(status.message()).startsWith(message);
     }
 
-@Test
-void reportsRecordingOnceAMinuteAndNoticesADeadRecorder() {
-EtcdBackupScheduleSpec spec = Serialization.unmarshal("{\"spec\": {\"schedule\": \"@hourly\", \"continuous\": {}}}", EtcdBackupSchedule.class).getSpec();
-NodeStanding first = recording(0, 0).after(NodeStandingBuilder.builder().name("m1").build(), spec);
+    @Test
+    void reportsRecordingOnceAMinuteAndNoticesADeadRecorder() {
+        EtcdBackupScheduleSpec spec = Serialization.unmarshal(
+                        "{\"spec\": {\"schedule\": \"@hourly\", \"continuous\": {}}}", EtcdBackupSchedule.class)
+                .getSpec();
+        NodeStanding first =
+                recording(0, 0).after(NodeStandingBuilder.builder().name("m1").build(), spec);
 
-assertThat(first).extracting("continuous.recording", "continuous.window").containsExactly(true, "2d");
-assertThat(recording(30, 30).after(first, spec)).isEqualTo(first);
-assertThat(recording(45, 55).after(first, spec)).extracting("continuous.reportTime", "continuous.lagSeconds").containsExactly(START.plusSeconds(45), 0L);
-assertThat(recording(0, 90).after(first, spec)).extracting("continuous.recording", "continuous.lagSeconds").containsExactly(false, 90L);
-}
+        assertThat(first)
+                .extracting("continuous.recording", "continuous.window")
+                .containsExactly(true, "2d");
+        assertThat(recording(30, 30).after(first, spec)).isEqualTo(first);
+        assertThat(recording(45, 55).after(first, spec))
+                .extracting("continuous.reportTime", "continuous.lagSeconds")
+                .containsExactly(START.plusSeconds(45), 0L);
+        assertThat(recording(0, 90).after(first, spec))
+                .extracting("continuous.recording", "continuous.lagSeconds")
+                .containsExactly(false, 90L);
+    }
 
-private static OwnStanding recording(int reportedSecond, int second) {
-Optional<Instant> time = Optional.of(START.plusSeconds(reportedSecond));
-var status = new LogStatus(true, Optional.empty(), time, RestoreWindow.EMPTY, OptionalLong.empty(), List.of());
-var disk = new NodeDisk("m1", List.of(), KeepReport.NONE.withContinuous(Optional.of(status)).withContinuousTime(time), 0);
-return new OwnStanding(disk, List.of(), disk::nameOf, Optional.empty(), START, START.plusSeconds(second));
-}
+    private static OwnStanding recording(int reportedSecond, int second) {
+        Optional<Instant> time = Optional.of(START.plusSeconds(reportedSecond));
+        var status = new LogStatus(true, Optional.empty(), time, RestoreWindow.EMPTY, OptionalLong.empty(), List.of());
+        var disk = new NodeDisk(
+                "m1",
+                List.of(),
+                KeepReport.NONE.withContinuous(Optional.of(status)).withContinuousTime(time),
+                0);
+        return new OwnStanding(disk, List.of(), disk::nameOf, Optional.empty(), START, START.plusSeconds(second));
+    }
 }

@@ -1,12 +1,12 @@
 package dev.rekindle.e2e.nodes;
 
-import java.time.Instant;
 import static dev.rekindle.e2e.nodes.KubeadmCluster.TIMEOUT;
 import static dev.rekindle.e2e.nodes.KubeadmCluster.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.testing.Await;
 import java.io.IOException;
+import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -60,37 +60,47 @@ class KubeadmOperatorIT {
     }
 
     /** Also runs alone. It leaves the recorder on, so that the memory limits are tested with it. */
-@Test
-@Order(2)
-void restoresToTheSecondBeforeADeletion() {
-cluster.run("m1", "cd " + KubeadmCluster.REPOSITORY + "\n" + """
+    @Test
+    @Order(2)
+    void restoresToTheSecondBeforeADeletion() {
+        cluster.run("m1", "cd " + KubeadmCluster.REPOSITORY + "\n" + """
             kubectl apply --server-side -k config/default
             kubectl wait --for=condition=Established crd --all
             kubectl apply --server-side -k config/control-plane
             kubectl -n rekindle-nodes wait ebs/control-plane --for=condition=Ready --timeout=4m
             """);
-String before = cluster.run("m1", """
+        String before = cluster.run("m1", """
             kubectl rekindle schedule control-plane --continuous >&2
             kubectl -n rekindle-nodes wait ebs/control-plane --for=condition=Recording --timeout=2m >&2
             for name in a b c; do kubectl create configmap precious-$name --from-literal=name=$name >&2; done
             date -u -d '5 seconds' +%FT%TZ
             """).out().strip();
-Await.until("that time", TIMEOUT, () -> Instant.now().isAfter(Instant.parse(before)));
-cluster.run("m1", "kubectl delete configmap precious-{a,b,c}");
-String deleted = Instant.now().toString();
-Await.pollSlowly("the deletion to be stored", TIMEOUT, () -> cluster.run("m1", "kubectl -n rekindle-nodes get ebs/control-plane -o json").json().at("/status/continuous/lastRestorableTime").asText().compareTo(deleted) > 0);
+        Await.until("that time", TIMEOUT, () -> Instant.now().isAfter(Instant.parse(before)));
+        cluster.run("m1", "kubectl delete configmap precious-{a,b,c}");
+        String deleted = Instant.now().toString();
+        Await.pollSlowly(
+                "the deletion to be stored",
+                TIMEOUT,
+                () -> cluster.run("m1", "kubectl -n rekindle-nodes get ebs/control-plane -o json")
+                                .json()
+                                .at("/status/continuous/lastRestorableTime")
+                                .asText()
+                                .compareTo(deleted)
+                        > 0);
 
-cluster.run("m1", "rekindle node restore --latest --at " + before + " --roll-back --yes");
+        cluster.run("m1", "rekindle node restore --latest --at " + before + " --roll-back --yes");
 
-assertThat(cluster.run("m1", "kubectl get configmap precious-{a,b,c} -o 'jsonpath={.items[*].data.name}'").out()).isEqualTo("a b c");
-cluster.run("m1", """
+        assertThat(cluster.run("m1", "kubectl get configmap precious-{a,b,c} -o 'jsonpath={.items[*].data.name}'")
+                        .out())
+                .isEqualTo("a b c");
+        cluster.run("m1", """
             kubectl -n rekindle-nodes wait ebs/control-plane --for=jsonpath='{.status.continuous.gaps[0].cause}' --timeout=3m
             kubectl -n rekindle-nodes wait ebs/control-plane --for=condition=Recording --timeout=90s
             """);
-}
+    }
 
-@Test
-@Order(3)
+    @Test
+    @Order(3)
     void staysWithinItsMemoryLimits() {
         cluster.createDestination("m1");
 
