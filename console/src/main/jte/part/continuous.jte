@@ -20,7 +20,8 @@
         @for(var gap : report.gaps())
           <rect class="gap" x="${chart.x(gap.from())}" width="${chart.width(gap.from(), gap.to())}" height="110"></rect>
         @endfor
-        @for(var minute : chart.minutes())
+        <%-- If bars overlap, the earlier one gets the click: it is the safer time. --%>
+        @for(var minute : chart.minutes().reversed())
           !{float x = chart.x(minute.time()); float width = chart.width(minute.time(), minute.time().plusSeconds(50));}
           <a href="${page.buttons().restore() ? chart.restoreLink(page.etcd(), minute) : null}" tabindex="-1">
             <title>${Display.time(minute.time())}: ${Display.count(minute.changes(), "change")}, ${Display.count(minute.deletions(), "deletion")}</title>
