@@ -1,15 +1,14 @@
 @import dev.rekindle.console.etcd.*
 @import dev.rekindle.console.page.Display
-@import java.time.Instant
 @param EtcdPage page
 @param dev.rekindle.kubectl.view.ContinuousStatus log
 !{var report = log.report(); var charts = ChangeChart.of(log);}
 <section id="changes-${log.schedule()}">
   <h2>Recorded changes</h2>
   @for(var node : log.nodes().entrySet())
-    <p>On ${node.getKey()}: ${log.summarize(node.getValue(), Display::time, Instant.now())}.</p>
+    <p>On ${node.getKey()}: ${log.summarize(node.getValue(), Display::time, Display::relative)}.</p>
   @else
-    <p>Schedule ${log.schedule()}: ${log.summarize(report, Display::time, Instant.now())}.</p>
+    <p>Schedule ${log.schedule()}: ${log.summarize(report, Display::time, Display::relative)}.</p>
   @endfor
   @for(var chart : charts)
     <figure>

@@ -73,7 +73,7 @@ public final class ListCommand implements Subcommand {
         } else {
             console.line(table(backups, Instant.now()).toString());
         }
-        logs.forEach(log -> console.line("\n" + log.describe(Instant.now())));
+        logs.forEach(log -> console.line("\n" + log.describe(Text::ago)));
         console.next(backups.reversed().stream()
                 .filter(backup -> backup.phase().equals("Completed"))
                 .findFirst()

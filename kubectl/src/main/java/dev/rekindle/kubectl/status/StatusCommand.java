@@ -52,7 +52,7 @@ public final class StatusCommand implements Subcommand {
                 status.etcds().isEmpty()
                         ? "No etcd found in " + where + " of context '" + status.context() + "'."
                         : table(status, now).toString());
-        status.etcds().forEach(etcd -> etcd.continuous().forEach(log -> console.line("\n" + log.describe(now))));
+        status.etcds().forEach(etcd -> etcd.continuous().forEach(log -> console.line("\n" + log.describe(Text::ago))));
         List<String> troubles = Stream.concat(
                         status.troubles().stream().map(trouble -> "warning: " + trouble.message()),
                         status.etcds().stream()

@@ -1,6 +1,7 @@
 package dev.rekindle.kubectl.terminal;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -16,6 +17,10 @@ public final class Text {
                 .matcher(text)
                 .replaceAll(match ->
                         match.group().chars().mapToObj("\\\\u%04x"::formatted).collect(Collectors.joining()));
+    }
+
+    public static String ago(Instant time) {
+        return age(Duration.between(time, Instant.now())) + " ago";
     }
 
     /** Formats a duration in one unit, such as {@code 90s} or {@code 3h}. A negative one is {@code 0s}. */

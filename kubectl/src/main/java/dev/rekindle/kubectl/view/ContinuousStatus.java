@@ -1,9 +1,7 @@
 package dev.rekindle.kubectl.view;
 
 import dev.rekindle.api.schedule.ContinuousReport;
-import dev.rekindle.kubectl.terminal.Text;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,28 +50,26 @@ public record ContinuousStatus(
     }
 
     /** Describes window, lag and gaps for a terminal. */
-    public String describe(Instant now) {
+    public String describe(Function<Instant, String> ago) {
         var lines = new ArrayList<String>();
         (nodes.isEmpty() ? Map.of("", report) : nodes).forEach((node, one) -> {
             lines.add(namespace + " " + etcd + (node.isEmpty() ? "" : " on " + node) + ": "
-                    + summarize(one, Instant::toString, now));
+                    + summarize(one, Instant::toString, ago));
             one.gaps().forEach(gap -> lines.add("  gap from " + gap.from() + " to " + gap.to() + ": " + gap.cause()));
         });
         return String.join("\n", lines);
     }
 
     /** Summarizes one of the reports. Its age is part of that, because a recorder that is down reports nothing. */
-    public String summarize(ContinuousReport one, Function<Instant, String> time, Instant now) {
+    public String summarize(ContinuousReport one, Function<Instant, String> time, Function<Instant, String> ago) {
         int gaps = Objects.requireNonNullElse(one.gapCount(), one.gaps().size());
         return (one.firstRestorableTime() == null || one.lastRestorableTime() == null
                         ? "no time is restorable"
                         : "restorable from " + time.apply(one.firstRestorableTime()) + " to "
                                 + time.apply(one.lastRestorableTime()) + ", " + gaps + (gaps == 1 ? " gap" : " gaps"))
                 + (!enabled ? "; switched off" : one.recording() ? "; recording" : "; NOT recording")
-                + (enabled && one.lagSeconds() != null ? ", lag " + Text.age(Duration.ofSeconds(one.lagSeconds())) : "")
-                + (one.reportTime() == null
-                        ? ""
-                        : " (reported " + Text.age(Duration.between(one.reportTime(), now)) + " ago)")
+                + (enabled && one.lagSeconds() != null ? ", lag " + one.lagSeconds() + "s" : "")
+                + (one.reportTime() == null ? "" : " (reported " + ago.apply(one.reportTime()) + ")")
                 + (enabled && one.problem() != null ? ": " + one.problem() : "");
     }
 }
