@@ -1,8 +1,8 @@
 package dev.rekindle.controller;
 
-import dev.rekindle.controller.continuous.Recordings;
 import dev.rekindle.controller.admission.AdmissionMonitor;
 import dev.rekindle.controller.backup.BackupReconciler;
+import dev.rekindle.controller.continuous.Recordings;
 import dev.rekindle.controller.destination.DestinationLists;
 import dev.rekindle.controller.destination.DestinationReconciler;
 import dev.rekindle.controller.destination.Destinations;
@@ -67,7 +67,8 @@ public final class Controller implements AutoCloseable {
     }
 
     /** Components that run background work and must be closed. */
-    private record Work(BackupReconciler backups, RestoreModule restores, FinalBackups finalBackups, Recordings recordings) {}
+    private record Work(
+            BackupReconciler backups, RestoreModule restores, FinalBackups finalBackups, Recordings recordings) {}
 
     /** Components that report on the controller, in addition to statuses and the log. */
     private record Reporters(
@@ -109,7 +110,7 @@ public final class Controller implements AutoCloseable {
         HealthServer probes = HealthServer.listen(
                 settings.probePort(), () -> isReady(operator), () -> measurements.scrape(isReady(operator)));
         operator.start();
-work.recordings().start();
+        work.recordings().start();
         LOG.atInfo()
                 .addKeyValue("version", settings.backups().version())
                 .addKeyValue("namespace", settings.install().namespace())
@@ -174,7 +175,11 @@ work.recordings().start();
                     configure(controller);
                     GuardReconciler.configure(controller);
                 });
-        return new Work(backups, restores, FinalBackups.start(client, events, tuning.finalBackups()), new Recordings(client, settings.install(), watches, schedules, clock));
+        return new Work(
+                backups,
+                restores,
+                FinalBackups.start(client, events, tuning.finalBackups()),
+                new Recordings(client, settings.install(), watches, schedules, clock));
     }
 
     private static RestoreModule restores(
@@ -227,9 +232,9 @@ work.recordings().start();
         reporters.lists().close();
         reporters.admission().close();
         work.recordings().stop();
-work.finalBackups().close();
+        work.finalBackups().close();
         work.backups().close();
-work.recordings().close();
+        work.recordings().close();
         reporters.events().close();
         operator.stop();
         work.restores().close();

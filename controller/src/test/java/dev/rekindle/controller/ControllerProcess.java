@@ -47,6 +47,16 @@ final class ControllerProcess implements AutoCloseable {
                 here(command(options), api, user, namespace, directory).start());
     }
 
+    /** Starts it for up to an hour, with the heap that the image has under the Deployment's limit of 1 GiB. */
+    static ControllerProcess asShipped(KubernetesApi api, String namespace) {
+        TemporaryDirectory directory = TemporaryDirectory.create("controller");
+        Command command = command(List.of(EC_KEYS, "-Xmx410m")).within(Duration.ofHours(1));
+        return new ControllerProcess(
+                directory,
+                here(command, api, new InstalledApi(api, namespace).user(), namespace, directory)
+                        .start());
+    }
+
     /** Runs the command of a backup Job's pod. */
     static ControllerProcess backup(KubernetesApi api, String namespace, Job job) {
         TemporaryDirectory directory = TemporaryDirectory.create("backup-job");

@@ -35,7 +35,7 @@ record Cost(Duration time, long calls, long peakBytes) {
     }
 
     /** The kernel's high-water mark of resident memory. */
-    private static long peakMemory(long pid) throws IOException {
+    static long peakMemory(long pid) throws IOException {
         return Files.readAllLines(Path.of("/proc", String.valueOf(pid), "status")).stream()
                         .filter(line -> line.startsWith("VmHWM:"))
                         .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")))

@@ -186,8 +186,8 @@ final class CopyTask extends AttemptTask {
                     "destinations " + from.name() + " and " + to.name()
                             + " are the same volume, so a copy would be lost with the backup; choose another destination");
         }
-to.requireFitForCopy(from, Boolean.TRUE.equals(original.encrypted()));
-}
+        to.requireFitForCopy(from, Boolean.TRUE.equals(original.encrypted()));
+    }
 
     /**
      * Starts over after a lost attempt, or finishes its object if the store denies the deletion, as under an object

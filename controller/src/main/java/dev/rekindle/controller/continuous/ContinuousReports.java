@@ -1,23 +1,23 @@
 package dev.rekindle.controller.continuous;
 
-import java.time.temporal.ChronoUnit;
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.ConditionStatus;
-import dev.rekindle.controller.status.Conditions;
+import dev.rekindle.api.Reason;
 import dev.rekindle.api.schedule.ContinuousReport;
-import java.time.Instant;
-import java.util.List;
+import dev.rekindle.backup.log.RestoreWindow;
+import dev.rekindle.backup.log.RestoreWindow.Range;
 import dev.rekindle.backup.recorder.LogStatus;
-import org.jspecify.annotations.Nullable;
+import dev.rekindle.controller.status.Conditions;
+import dev.rekindle.controller.status.StatusText;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import dev.rekindle.api.Reason;
-import dev.rekindle.backup.log.RestoreWindow;
-import dev.rekindle.controller.status.StatusText;
 import java.util.stream.Stream;
-import dev.rekindle.backup.log.RestoreWindow.Range;
-import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Turns a recorder's state into {@code status.continuous} and its condition, for the controller and the node agent. */
 public final class ContinuousReports {
@@ -42,36 +42,60 @@ public final class ContinuousReports {
                 stored.last().map(Range::to).orElse(null),
                 stored.last().map(Range::lastRevision).orElse(null),
                 status.checkpointRevision().stream().boxed().findFirst().orElse(null),
-                status.safeUntil().map(safe -> Math.max(0, Duration.between(safe, observed).toSeconds())).orElse(null),
+                status.safeUntil()
+                        .map(safe ->
+                                Math.max(0, Duration.between(safe, observed).toSeconds()))
+                        .orElse(null),
                 stored.bytes(),
                 stored.gaps().size(),
                 last(stored.gaps(), MAX_GAPS)
-                        .map(gap -> new ContinuousReport.Gap(seconds(gap.from()), seconds(gap.to()), StatusText.truncate(gap.cause())))
+                        .map(gap -> new ContinuousReport.Gap(
+                                seconds(gap.from()), seconds(gap.to()), StatusText.truncate(gap.cause())))
                         .toList(),
                 last(status.activity(), MAX_MINUTES)
-                        .map(one -> new ContinuousReport.Minute(one.time(), one.changes(), one.deletions(), one.before()))
+                        .map(one ->
+                                new ContinuousReport.Minute(one.time(), one.changes(), one.deletions(), one.before()))
                         .toList());
     }
 
     /** Returns the report of a log that nobody records. It keeps what an earlier report knew of the store. */
-    public static ContinuousReport stopped(@Nullable ContinuousReport earlier, String problem, String window, Instant now) {
+    public static ContinuousReport stopped(
+            @Nullable ContinuousReport earlier, String problem, String window, Instant now) {
         ContinuousReport known = earlier == null ? of(RestoreWindow.EMPTY, window, now) : earlier;
         return new ContinuousReport(
-                false, StatusText.truncate(problem), seconds(now), window,
-                known.firstRestorableTime(), known.lastRestorableTime(), known.lastRevision(), known.checkpointRevision(),
-                known.lagSeconds() == null ? null : known.lagSeconds() + Math.max(0, age(known, now).toSeconds()),
-                known.storedBytes(), known.gapCount(), known.gaps(), known.activity());
+                false,
+                StatusText.truncate(problem),
+                seconds(now),
+                window,
+                known.firstRestorableTime(),
+                known.lastRestorableTime(),
+                known.lastRevision(),
+                known.checkpointRevision(),
+                known.lagSeconds() == null
+                        ? null
+                        : known.lagSeconds() + Math.max(0, age(known, now).toSeconds()),
+                known.storedBytes(),
+                known.gapCount(),
+                known.gaps(),
+                known.activity());
     }
 
     static ContinuousReport of(RestoreWindow stored, String window, Instant now) {
-        return of(new LogStatus(false, Optional.empty(), Optional.empty(), stored, OptionalLong.empty(), List.of()), window, now);
+        return of(
+                new LogStatus(false, Optional.empty(), Optional.empty(), stored, OptionalLong.empty(), List.of()),
+                window,
+                now);
     }
 
     /** Returns the condition {@code Recording}. */
     public static Condition condition(ContinuousReport report, Conditions conditions) {
         return report.recording()
-                ? conditions.condition(ContinuousReport.CONDITION, ConditionStatus.TRUE, Reason.RUNNING, "every change is recorded")
-                : conditions.condition(ContinuousReport.CONDITION, ConditionStatus.FALSE, Reason.RETRYING,
+                ? conditions.condition(
+                        ContinuousReport.CONDITION, ConditionStatus.TRUE, Reason.RUNNING, "every change is recorded")
+                : conditions.condition(
+                        ContinuousReport.CONDITION,
+                        ConditionStatus.FALSE,
+                        Reason.RETRYING,
                         Objects.requireNonNullElse(report.problem(), "the recording is starting"));
     }
 

@@ -1,145 +1,190 @@
 package dev.rekindle.controller.continuous;
 
-import dev.rekindle.backup.log.ChangeLog;
-import java.util.function.Consumer;
-import java.time.Duration;
-import dev.rekindle.api.schema.DurationText;
+import dev.rekindle.api.Reason;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.List;
+import dev.rekindle.api.schema.DurationText;
+import dev.rekindle.backup.log.ChangeLog;
 import dev.rekindle.backup.log.LogCopy;
 import dev.rekindle.backup.log.LogIndex;
 import dev.rekindle.backup.log.LogRetention;
-import java.util.Map;
-import dev.rekindle.objectstore.ObjectStoreException;
-import dev.rekindle.controller.destination.OpenDestination;
-import java.util.Optional;
-import dev.rekindle.controller.status.ProblemException;
-import dev.rekindle.controller.status.Problems;
-import dev.rekindle.api.Reason;
 import dev.rekindle.backup.log.RestoreWindow;
 import dev.rekindle.backup.log.SegmentId;
-import java.util.stream.Stream;
+import dev.rekindle.backup.log.SegmentReader;
 import dev.rekindle.controller.continuous.RecordingServices.Directory;
+import dev.rekindle.controller.destination.OpenDestination;
+import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.status.Problems;
+import dev.rekindle.objectstore.ObjectStoreException;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Copies a schedule's log to {@code template.copies}, and applies the window where no recorder does. Each destination has its own
  * thread, so that a slow one delays nothing else.
  */
 final class LogUpkeep implements AutoCloseable {
-private static final Duration COPY_INTERVAL = Duration.ofSeconds(20);
-private static final Duration RETENTION_INTERVAL = Duration.ofHours(1);
+    private static final Duration COPY_INTERVAL = Duration.ofSeconds(20);
+    private static final Duration RETENTION_INTERVAL = Duration.ofHours(1);
 
-private final RecordingServices services;
-private final Consumer<String> events;
-private final Map<Directory, Target> targets = new LinkedHashMap<>();
-private long generation;
+    private final RecordingServices services;
+    private final Consumer<String> events;
+    private final Map<Directory, Target> targets = new LinkedHashMap<>();
+    private long generation;
 
-LogUpkeep(RecordingServices services, Consumer<String> events) {
-this.services = services;
-this.events = events;
-}
+    LogUpkeep(RecordingServices services, Consumer<String> events) {
+        this.services = services;
+        this.events = events;
+    }
 
-/** Starts the work that is due. {@code recorded} is empty without a recorder. */
-void startIfDue(EtcdBackupSchedule schedule, Optional<RestoreWindow> recorded, Instant now) {
-if (generation != schedule.getMetadata().getGeneration()) {
-close();
-generation = schedule.getMetadata().getGeneration();
-if (schedule.getSpec().continuous() == null) { targets.computeIfAbsent(Directory.of(schedule), Target::new); }
-schedule.getSpec().template().copies().forEach(name -> targets.computeIfAbsent(Directory.of(schedule, name), Target::new));
-}
-if (recorded.isPresent() || schedule.getSpec().continuous() == null) {
-targets.values().forEach(target -> target.startIfDue(schedule, recorded, now));
-}
-}
+    /** Starts the work that is due. {@code recorded} is empty without a recorder. */
+    void startIfDue(EtcdBackupSchedule schedule, Optional<RestoreWindow> recorded, Instant now) {
+        if (generation != schedule.getMetadata().getGeneration()) {
+            close();
+            generation = schedule.getMetadata().getGeneration();
+            if (schedule.getSpec().continuous() == null) {
+                targets.computeIfAbsent(Directory.of(schedule), Target::new);
+            }
+            schedule.getSpec()
+                    .template()
+                    .copies()
+                    .forEach(name -> targets.computeIfAbsent(Directory.of(schedule, name), Target::new));
+        }
+        if (recorded.isPresent() || schedule.getSpec().continuous() == null) {
+            targets.values().forEach(target -> target.startIfDue(schedule, recorded, now));
+        }
+    }
 
-/** Returns what remains of the log after {@code spec.continuous} was removed, or else of a copy; empty until that is known. */
-Optional<RestoreWindow> leftOf(EtcdBackupSchedule schedule) {
-return schedule.getSpec().continuous() != null ? Optional.empty() : targets.values().stream().map(target -> target.left)
-.filter(left -> left.isEmpty() || left.get().segments() > 0).findFirst().orElse(Optional.of(RestoreWindow.EMPTY));
-}
+    /** Returns what remains of the log after {@code spec.continuous} was removed, or else of a copy; empty until that is known. */
+    Optional<RestoreWindow> leftOf(EtcdBackupSchedule schedule) {
+        return schedule.getSpec().continuous() != null
+                ? Optional.empty()
+                : targets.values().stream()
+                        .map(target -> target.left)
+                        .filter(left -> left.isEmpty() || left.get().segments() > 0)
+                        .findFirst()
+                        .orElse(Optional.of(RestoreWindow.EMPTY));
+    }
 
-Optional<ProblemException> problem() {
-return targets.values().stream().flatMap(target -> target.problem.stream()).findFirst();
-}
+    Optional<ProblemException> problem() {
+        return targets.values().stream()
+                .flatMap(target -> target.problem.stream())
+                .findFirst();
+    }
 
-@Override
-public void close() {
-targets.values().forEach(target -> target.thread.ifPresent(Thread::interrupt));
-targets.clear();
-}
+    @Override
+    public void close() {
+        targets.values().forEach(target -> target.thread.ifPresent(Thread::interrupt));
+        targets.clear();
+    }
 
-private final class Target {
-private final Directory directory;
-private Optional<Thread> thread = Optional.empty();
-private Instant started = Instant.EPOCH;
-private Instant listed = Instant.EPOCH;
-private List<Object> listedFor = List.of();
-private Optional<RestoreWindow> handled = Optional.empty();
-private Optional<SegmentId> copied = Optional.empty();
-private volatile Optional<RestoreWindow> left = Optional.empty();
-private volatile Optional<ProblemException> problem = Optional.empty();
+    /** Segments are copied as they are, and a destination may have begun to encrypt within the window. */
+    private static void requireEncryptedStart(ChangeLog log) throws ProblemException, IOException {
+        try (SegmentReader oldest = log.read(log.list().stream().limit(1).toList())) {
+            if (oldest.hasNext() && !oldest.nextFile().isEncrypted()) {
+                throw new ProblemException(
+                        Reason.BAD_REQUEST,
+                        "it requires encryption, but the oldest changes are not encrypted; copying starts once they have left the window");
+            }
+        }
+    }
 
-Target(Directory directory) { this.directory = directory; }
+    private final class Target {
+        private final Directory directory;
+        private Optional<Thread> thread = Optional.empty();
+        private Instant started = Instant.EPOCH;
+        private Instant listed = Instant.EPOCH;
+        private List<Object> listedFor = List.of();
+        private Optional<RestoreWindow> handled = Optional.empty();
+        private Optional<SegmentId> copied = Optional.empty();
+        private volatile Optional<RestoreWindow> left = Optional.empty();
+        private volatile Optional<ProblemException> problem = Optional.empty();
 
-void startIfDue(EtcdBackupSchedule schedule, Optional<RestoreWindow> recorded, Instant now) {
-if (thread.filter(Thread::isAlive).isPresent()) { return; }
-// Only a new backup or timeline is worth a listing.
-List<Object> state = List.of(Optional.ofNullable(schedule.getStatus().lastSuccess()), schedule.getStatus().copies(), recorded.flatMap(RestoreWindow::last).map(RestoreWindow.Range::timeline));
-boolean isNew = !state.equals(listedFor) || Recording.hasPassed(RETENTION_INTERVAL, listed, now);
-if (isNew || ((problem.isPresent() || !recorded.equals(handled)) && Recording.hasPassed(COPY_INTERVAL, started, now))) {
-started = now;
-handled = recorded;
-if (isNew) {
-listed = now;
-listedFor = state;
-copied = Optional.empty();
-}
-thread = Optional.of(Thread.ofVirtual().name("log-upkeep").start(() -> run(schedule, now)));
-}
-}
+        Target(Directory directory) {
+            this.directory = directory;
+        }
 
-private void run(EtcdBackupSchedule schedule, Instant now) {
-if (Stream.of(directory, Directory.of(schedule)).flatMap(one -> services.owner(one).stream()).anyMatch(name -> !name.equals(schedule.getMetadata().getName()))) {
-left = Optional.of(RestoreWindow.EMPTY); // another schedule's log
-return;
-}
-try (var to = services.stores().borrow(directory.destination(), directory.namespace())) {
-if (copied.isEmpty()) {
-ChangeLog log = directory.log(to.open);
-try {
-LogRetention.plan(LogIndex.read(log), now, DurationText.parse(Recording.window(schedule))).apply(log);
-} catch (ObjectStoreException e) {
-// An object lock must not stop the copies.
-events.accept("old changes stay in destination " + directory.destination() + ": " + e.getMessage());
-}
-}
-if (handled.isPresent()) {
-copy(Directory.of(schedule), to.open);
-} else {
-left = Optional.of(LogIndex.read(directory.log(to.open)).window());
-}
-problem = Optional.empty();
-} catch (ProblemException | IOException | RuntimeException e) {
-ProblemException cause = Problems.of(e, Reason.BUCKET_NOT_FOUND);
-String message = "the change log in destination " + directory.destination() + " is not up to date: " + cause.userMessage();
-if (problem.isEmpty()) { events.accept(message); }
-problem = Optional.of(new ProblemException(cause.reason(), message, e));
-}
-}
+        void startIfDue(EtcdBackupSchedule schedule, Optional<RestoreWindow> recorded, Instant now) {
+            if (thread.filter(Thread::isAlive).isPresent()) {
+                return;
+            }
+            // Only a new backup or timeline is worth a listing.
+            List<Object> state = List.of(
+                    Optional.ofNullable(schedule.getStatus().lastSuccess()),
+                    schedule.getStatus().copies(),
+                    recorded.flatMap(RestoreWindow::last).map(RestoreWindow.Range::timeline));
+            boolean isNew = !state.equals(listedFor) || Recording.hasPassed(RETENTION_INTERVAL, listed, now);
+            if (isNew
+                    || ((problem.isPresent() || !recorded.equals(handled))
+                            && Recording.hasPassed(COPY_INTERVAL, started, now))) {
+                started = now;
+                handled = recorded;
+                if (isNew) {
+                    listed = now;
+                    listedFor = state;
+                    copied = Optional.empty();
+                }
+                thread = Optional.of(Thread.ofVirtual().name("log-upkeep").start(() -> run(schedule, now)));
+            }
+        }
 
-private void copy(Directory source, OpenDestination to) throws ProblemException, IOException {
-try (var from = services.stores().borrow(source.destination(), source.namespace())) {
-to.requireFitForCopy(from.open, from.open.encoding().recipients().isPresent());
-var copy = new LogCopy(source.log(from.open), directory.log(to), to.signer(), Optional.empty());
-LogCopy.Result result = copied.isPresent() ? copy.after(copied.get()) : copy.all();
-copied = result.last();
-if (!result.problems().isEmpty()) {
-throw new ProblemException(Reason.SNAPSHOT_CORRUPT, result.problems().getFirst());
-}
-}
-}
-}
+        private void run(EtcdBackupSchedule schedule, Instant now) {
+            if (Stream.of(directory, Directory.of(schedule))
+                    .flatMap(one -> services.owner(one).stream())
+                    .anyMatch(name -> !name.equals(schedule.getMetadata().getName()))) {
+                left = Optional.of(RestoreWindow.EMPTY); // another schedule's log
+                return;
+            }
+            try (var to = services.stores().borrow(directory.destination(), directory.namespace())) {
+                if (copied.isEmpty()) {
+                    ChangeLog log = directory.log(to.open);
+                    try {
+                        LogRetention.plan(LogIndex.read(log), now, DurationText.parse(Recording.window(schedule)))
+                                .apply(log);
+                    } catch (ObjectStoreException e) {
+                        // An object lock must not stop the copies.
+                        events.accept(
+                                "old changes stay in destination " + directory.destination() + ": " + e.getMessage());
+                    }
+                }
+                if (handled.isPresent()) {
+                    copy(Directory.of(schedule), to.open);
+                } else {
+                    left = Optional.of(LogIndex.read(directory.log(to.open)).window());
+                }
+                problem = Optional.empty();
+            } catch (ProblemException | IOException | RuntimeException e) {
+                ProblemException cause = Problems.of(e, Reason.BUCKET_NOT_FOUND);
+                String message = "the change log in destination " + directory.destination() + " is not up to date: "
+                        + cause.userMessage();
+                if (problem.isEmpty()) {
+                    events.accept(message);
+                }
+                problem = Optional.of(new ProblemException(cause.reason(), message, e));
+            }
+        }
+
+        private void copy(Directory source, OpenDestination to) throws ProblemException, IOException {
+            try (var from = services.stores().borrow(source.destination(), source.namespace())) {
+                to.requireFitForCopy(
+                        from.open, from.open.encoding().recipients().isPresent());
+                if (copied.isEmpty() && to.encoding().recipients().isPresent()) {
+                    requireEncryptedStart(source.log(from.open));
+                }
+                var copy = new LogCopy(source.log(from.open), directory.log(to), to.signer(), Optional.empty());
+                LogCopy.Result result = copied.isPresent() ? copy.after(copied.get()) : copy.all();
+                copied = result.last();
+                if (!result.problems().isEmpty()) {
+                    throw new ProblemException(
+                            Reason.SNAPSHOT_CORRUPT, result.problems().getFirst());
+                }
+            }
+        }
+    }
 }

@@ -1,6 +1,5 @@
 package dev.rekindle.controller.destination;
 
-import java.util.ArrayList;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.destination.ControlPlaneCopies;
 import dev.rekindle.api.destination.EtcdBackupDestination;
@@ -19,6 +18,7 @@ import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,11 +63,13 @@ public final class Destinations {
     /** Opens a destination for writing. Rejects a store whose last probe showed that it allows overwrites. */
     public OpenDestination openToWrite(String destinationName, String forNamespace) throws ProblemException {
         return open(writable(destinationName, forNamespace));
-}
+    }
 
-/** Makes the checks of {@link #openToWrite} without opening the destination. */
-public EtcdBackupDestination writable(String destinationName, String forNamespace) throws ProblemException {
-EtcdBackupDestination destination = permitted(destinationName, forNamespace); requireSafe(destination); return destination;
+    /** Makes the checks of {@link #openToWrite} without opening the destination. */
+    public EtcdBackupDestination writable(String destinationName, String forNamespace) throws ProblemException {
+        EtcdBackupDestination destination = permitted(destinationName, forNamespace);
+        requireSafe(destination);
+        return destination;
     }
 
     private static void requireSafe(EtcdBackupDestination destination) throws ProblemException {
@@ -115,8 +117,9 @@ EtcdBackupDestination destination = permitted(destinationName, forNamespace); re
 
     private OpenDestination openWith(EtcdBackupDestination destination, KeyChoice choice) throws ProblemException {
         UnknownEnumValues.requireKnownSpec(destination);
-var inputs = new ArrayList<Object>(List.of(destination.getSpec(), StoreFactory.S3OptionsMapper.lacksChecksums(destination)));
-var secrets = new Secrets(client, inputs::add);
+        var inputs = new ArrayList<Object>(
+                List.of(destination.getSpec(), StoreFactory.S3OptionsMapper.lacksChecksums(destination)));
+        var secrets = new Secrets(client, inputs::add);
         PrivateFiles files = PrivateFiles.createIn(install.directories().work());
         try {
             OpenDestination.Keys keys = choice.read(new KeyLoader(secrets, install, files));

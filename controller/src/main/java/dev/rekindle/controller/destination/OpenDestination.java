@@ -45,7 +45,7 @@ public final class OpenDestination implements AutoCloseable {
     private final ObjectStore store;
     private final Keys keys;
     private final PrivateFiles files;
-private final List<Object> inputs;
+    private final List<Object> inputs;
 
     /**
      * How objects are encoded, signed and checked.
@@ -64,15 +64,20 @@ private final List<Object> inputs;
         }
     }
 
-    OpenDestination(EtcdBackupDestination destination, ObjectStore store, Keys keys, PrivateFiles files, List<Object> inputs) {
+    OpenDestination(
+            EtcdBackupDestination destination, ObjectStore store, Keys keys, PrivateFiles files, List<Object> inputs) {
         this.name = destination.getMetadata().getName();
         this.exposure = DestinationExposure.of(destination);
         this.store = store;
         this.keys = keys;
-        this.files = files; this.inputs = List.copyOf(inputs); }
+        this.files = files;
+        this.inputs = List.copyOf(inputs);
+    }
 
-/** Returns whether both were opened from the same spec, Secrets and ConfigMaps. */
-public boolean isSameAs(OpenDestination other) { return inputs.equals(other.inputs); }
+    /** Returns whether both were opened from the same spec, Secrets and ConfigMaps. */
+    public boolean isSameAs(OpenDestination other) {
+        return inputs.equals(other.inputs);
+    }
 
     /** Returns the name of the EtcdBackupDestination. */
     public String name() {
@@ -138,7 +143,7 @@ public boolean isSameAs(OpenDestination other) { return inputs.equals(other.inpu
     }
 
     /** Rejects a copy into this destination that would expose the data, or could not be restored. */
-public void requireFitForCopy(OpenDestination from, boolean encrypted) throws ProblemException {
+    public void requireFitForCopy(OpenDestination from, boolean encrypted) throws ProblemException {
         if (encoding().recipients().isPresent() && !encrypted) {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
@@ -154,7 +159,7 @@ public void requireFitForCopy(OpenDestination from, boolean encrypted) throws Pr
         }
     }
 
-@Override
+    @Override
     public void close() {
         try {
             store.close();

@@ -248,15 +248,18 @@ final class StoreFactory {
          * honour it for some objects.
          */
         static S3Options asProbed(S3Options options, EtcdBackupDestination destination) {
-            return lacksChecksums(destination)? options.withWriting(options.writing().withChecksums(S3Writing.Checksums.COMPATIBLE))
+            return lacksChecksums(destination)
+                    ? options.withWriting(options.writing().withChecksums(S3Writing.Checksums.COMPATIBLE))
                     : options;
         }
 
         static boolean lacksChecksums(EtcdBackupDestination destination) {
-return DestinationStatusTransitions.currentFindings(destination).anyMatch(finding -> finding.check().equals("Checksum") && finding.verdict() == EtcdBackupDestinationStatus.Verdict.WARNING);
-}
+            return DestinationStatusTransitions.currentFindings(destination)
+                    .anyMatch(finding -> finding.check().equals("Checksum")
+                            && finding.verdict() == EtcdBackupDestinationStatus.Verdict.WARNING);
+        }
 
-private static S3Connection connection(S3Destination spec, S3Secrets material, AddressPolicy addresses) {
+        private static S3Connection connection(S3Destination spec, S3Secrets material, AddressPolicy addresses) {
             Optional<URI> endpoint = Optional.ofNullable(spec.endpoint()).map(URI::create);
             S3Connection.Addressing defaultAddressing =
                     endpoint.isPresent() ? S3Connection.Addressing.PATH : S3Connection.Addressing.VIRTUAL_HOST;

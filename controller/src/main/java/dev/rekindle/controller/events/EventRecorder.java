@@ -1,7 +1,5 @@
 package dev.rekindle.controller.events;
 
-import dev.rekindle.api.schedule.ContinuousReport;
-import java.util.stream.Stream;
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
@@ -9,6 +7,7 @@ import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
 import dev.rekindle.api.policy.EtcdBackupPolicyStatus;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
+import dev.rekindle.api.schedule.ContinuousReport;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.api.schedule.ScheduledRun;
@@ -48,6 +47,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,7 +93,7 @@ public final class EventRecorder implements AutoCloseable {
         watches.schedules().addListener(of("Schedule", EtcdBackupScheduleStatus::conditions));
         watches.schedules().addListener(this::reportRepeatedFailure);
         watches.schedules().addListener(this::reportRoom);
-watches.schedules().addListener(this::reportRecording);
+        watches.schedules().addListener(this::reportRecording);
         watches.backups().addListener(unlessOld(of("Backup", EtcdBackupStatus::conditions)));
         watches.backups().addListener(unlessOld(of("Copy", EventRecorder::copies)));
         watches.restores().addListener(of("Restore", EtcdRestoreStatus::conditions));
@@ -110,20 +110,23 @@ watches.schedules().addListener(this::reportRecording);
     }
 
     /** Has a limit of its own, so that a flapping recording cannot hide a failed backup. */
-private void reportRecording(EtcdBackupSchedule before, EtcdBackupSchedule now) {
-ConditionChange.of(recording(before), recording(now))
-.filter(_ -> rateLimiter.tryAcquire(now.getMetadata().getUid() + "/recording", NONE, clock.instant()))
-.ifPresent(change -> enqueue(event("Record", now, change, ConditionChange.identity(now) + "/recording")));
-}
+    private void reportRecording(EtcdBackupSchedule before, EtcdBackupSchedule now) {
+        ConditionChange.of(recording(before), recording(now))
+                .filter(_ -> rateLimiter.tryAcquire(now.getMetadata().getUid() + "/recording", NONE, clock.instant()))
+                .ifPresent(
+                        change -> enqueue(event("Record", now, change, ConditionChange.identity(now) + "/recording")));
+    }
 
-private static List<Condition> recording(EtcdBackupSchedule schedule) {
-return Stream.ofNullable(schedule.getStatus()).flatMap(status -> status.conditions().stream())
-.filter(one -> one.type().equals(ContinuousReport.CONDITION))
-.flatMap(one -> new Conditions(NONE, 0, one.lastTransitionTime()).forReason(Reason.of(one.reason()).orElse(Reason.RETRYING), one.message()).stream())
-.toList();
-}
+    private static List<Condition> recording(EtcdBackupSchedule schedule) {
+        return Stream.ofNullable(schedule.getStatus())
+                .flatMap(status -> status.conditions().stream())
+                .filter(one -> one.type().equals(ContinuousReport.CONDITION))
+                .flatMap(one -> new Conditions(NONE, 0, one.lastTransitionTime())
+                        .forReason(Reason.of(one.reason()).orElse(Reason.RETRYING), one.message()).stream())
+                .toList();
+    }
 
-private void reportRoom(EtcdBackupSchedule before, EtcdBackupSchedule now) {
+    private void reportRoom(EtcdBackupSchedule before, EtcdBackupSchedule now) {
         RoomNote.of(now)
                 .filter(note -> !RoomNote.of(before).equals(Optional.of(note)))
                 .filter(_ -> rateLimiter.tryAcquire(now.getMetadata().getUid(), NONE, clock.instant()))

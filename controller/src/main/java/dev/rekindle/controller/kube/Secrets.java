@@ -1,6 +1,5 @@
 package dev.rekindle.controller.kube;
 
-import java.util.function.Consumer;
 import dev.rekindle.api.Reason;
 import dev.rekindle.common.text.UserInput;
 import dev.rekindle.controller.status.ProblemException;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Reads Secrets and ConfigMaps by name. They are never listed, watched or cached. */
@@ -21,17 +21,17 @@ public final class Secrets {
     private static final Pattern NAME = Pattern.compile("[a-z0-9][-a-z0-9.]{0,252}");
 
     private final KubernetesClient client;
-private final Consumer<String> versions;
+    private final Consumer<String> versions;
 
     /** Creates a reader. The caller keeps ownership of the client. */
     public Secrets(KubernetesClient client) {
         this(client, _ -> {});
-}
+    }
 
-/** Creates a reader that reports the resource version of everything that it reads. */
-public Secrets(KubernetesClient client, Consumer<String> versions) {
-this.client = client;
-this.versions = versions;
+    /** Creates a reader that reports the resource version of everything that it reads. */
+    public Secrets(KubernetesClient client, Consumer<String> versions) {
+        this.client = client;
+        this.versions = versions;
     }
 
     /** Reads a Secret, or fails with {@code SecretNotFound}. */
@@ -46,7 +46,7 @@ this.versions = versions;
             throw missing(place);
         }
         versions.accept(found.getMetadata().getResourceVersion());
-return SecretValues.of(found);
+        return SecretValues.of(found);
     }
 
     /** Reads a ConfigMap, or fails with {@code SecretNotFound}. */
@@ -59,7 +59,7 @@ return SecretValues.of(found);
             throw missing(place);
         }
         versions.accept(found.getMetadata().getResourceVersion());
-var values = new TreeMap<String, byte[]>();
+        var values = new TreeMap<String, byte[]>();
         Optional.ofNullable(found.getData())
                 .orElse(Map.of())
                 .forEach((key, text) -> values.put(key, text.getBytes(StandardCharsets.UTF_8)));

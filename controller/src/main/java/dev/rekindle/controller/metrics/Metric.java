@@ -113,12 +113,25 @@ public enum Metric {
             "Backups past retention that still exist, because retention holds them or the store blocks their deletion.",
             LabelNames.SCHEDULE),
 
-CONTINUOUS_RECORDING("etcd_backup_continuous_recording", "1 if the last report says that changes are recorded and can be restored, else 0; only with spec.continuous.", LabelNames.SCHEDULE),
-CONTINUOUS_LAG("etcd_backup_continuous_lag_seconds", "Seconds of writes that may not be stored, as last reported; keeps growing while nothing is recorded or a report is overdue.", LabelNames.SCHEDULE),
-CONTINUOUS_FIRST("etcd_backup_continuous_first_restorable_timestamp_seconds", "Earliest time that can be restored, or 0.", LabelNames.SCHEDULE),
-CONTINUOUS_LAST("etcd_backup_continuous_last_restorable_timestamp_seconds", "Latest time that can be restored, or 0.", LabelNames.SCHEDULE),
-CONTINUOUS_GAPS("etcd_backup_continuous_gaps", "Periods in the window that cannot be restored.", LabelNames.SCHEDULE),
-CONTINUOUS_BYTES("etcd_backup_continuous_stored_bytes", "Size of the stored changes.", LabelNames.SCHEDULE),
+    CONTINUOUS_RECORDING(
+            "etcd_backup_continuous_recording",
+            "1 if the last report says that changes are recorded and can be restored, else 0; only with spec.continuous.",
+            LabelNames.SCHEDULE),
+    CONTINUOUS_LAG(
+            "etcd_backup_continuous_lag_seconds",
+            "Seconds of writes that may not be stored, as last reported; keeps growing while nothing is recorded or a report is overdue.",
+            LabelNames.SCHEDULE),
+    CONTINUOUS_FIRST(
+            "etcd_backup_continuous_first_restorable_timestamp_seconds",
+            "Earliest time that can be restored, or 0.",
+            LabelNames.SCHEDULE),
+    CONTINUOUS_LAST(
+            "etcd_backup_continuous_last_restorable_timestamp_seconds",
+            "Latest time that can be restored, or 0.",
+            LabelNames.SCHEDULE),
+    CONTINUOUS_GAPS(
+            "etcd_backup_continuous_gaps", "Periods in the window that cannot be restored.", LabelNames.SCHEDULE),
+    CONTINUOUS_BYTES("etcd_backup_continuous_stored_bytes", "Size of the stored changes.", LabelNames.SCHEDULE),
 
     SCHEDULE_INFO(
             "etcd_backup_schedule_info",

@@ -1,9 +1,5 @@
 package dev.rekindle.controller.metrics;
 
-import dev.rekindle.api.schedule.ContinuousReport;
-import dev.rekindle.controller.continuous.ContinuousReports;
-import java.time.Instant;
-import java.util.Objects;
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.backup.BackupTimings;
 import dev.rekindle.api.backup.EtcdBackupStatus;
@@ -11,14 +7,18 @@ import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.backup.Verification.Layer;
 import dev.rekindle.api.policy.EtcdBackupPolicy;
 import dev.rekindle.api.policy.EtcdBackupPolicyStatus;
+import dev.rekindle.api.schedule.ContinuousReport;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
+import dev.rekindle.controller.continuous.ContinuousReports;
 import dev.rekindle.controller.etcd.EtcdSources;
 import dev.rekindle.controller.schedule.ScheduleStatistics;
 import dev.rekindle.controller.schedule.SpecTimetable.LongestInterval;
 import dev.rekindle.controller.status.Conditions;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -40,8 +40,11 @@ final class ScheduleSamples {
 
     static Stream<MetricSample> of(List<ScheduleStatistics> schedules, LongestInterval intervals) {
         return schedules.stream()
-                .flatMap(facts ->
-                        Stream.of(currentSamples(facts, intervals), historySamples(facts), NodeSamples.of(facts), continuous(facts.schedule(), Instant.now())))
+                .flatMap(facts -> Stream.of(
+                        currentSamples(facts, intervals),
+                        historySamples(facts),
+                        NodeSamples.of(facts),
+                        continuous(facts.schedule(), Instant.now())))
                 .flatMap(samples -> samples);
     }
 
@@ -89,19 +92,32 @@ final class ScheduleSamples {
     }
 
     private static Stream<MetricSample> continuous(EtcdBackupSchedule schedule, Instant now) {
-if (schedule.getSpec().continuous() == null) { return Stream.empty(); }
-List<String> labels = labels(schedule);
-ContinuousReport report = schedule.getStatus() == null ? null : schedule.getStatus().continuous();
-return report == null ? Stream.of(MetricSample.of(Metric.CONTINUOUS_RECORDING, labels, false)) : Stream.of(
-MetricSample.of(Metric.CONTINUOUS_RECORDING, labels, report.recording()),
-new MetricSample(Metric.CONTINUOUS_LAG, labels, (double) ContinuousReports.lagSeconds(report, now)),
-MetricSample.of(Metric.CONTINUOUS_FIRST, labels, Optional.ofNullable(report.firstRestorableTime())),
-MetricSample.of(Metric.CONTINUOUS_LAST, labels, Optional.ofNullable(report.lastRestorableTime())),
-new MetricSample(Metric.CONTINUOUS_GAPS, labels, Objects.requireNonNullElse(report.gapCount(), 0)),
-new MetricSample(Metric.CONTINUOUS_BYTES, labels, Objects.requireNonNullElse(report.storedBytes(), 0L).doubleValue()));
-}
+        if (schedule.getSpec().continuous() == null) {
+            return Stream.empty();
+        }
+        List<String> labels = labels(schedule);
+        ContinuousReport report =
+                schedule.getStatus() == null ? null : schedule.getStatus().continuous();
+        return report == null
+                ? Stream.of(MetricSample.of(Metric.CONTINUOUS_RECORDING, labels, false))
+                : Stream.of(
+                        MetricSample.of(Metric.CONTINUOUS_RECORDING, labels, report.recording()),
+                        new MetricSample(
+                                Metric.CONTINUOUS_LAG, labels, (double) ContinuousReports.lagSeconds(report, now)),
+                        MetricSample.of(
+                                Metric.CONTINUOUS_FIRST, labels, Optional.ofNullable(report.firstRestorableTime())),
+                        MetricSample.of(
+                                Metric.CONTINUOUS_LAST, labels, Optional.ofNullable(report.lastRestorableTime())),
+                        new MetricSample(
+                                Metric.CONTINUOUS_GAPS, labels, Objects.requireNonNullElse(report.gapCount(), 0)),
+                        new MetricSample(
+                                Metric.CONTINUOUS_BYTES,
+                                labels,
+                                Objects.requireNonNullElse(report.storedBytes(), 0L)
+                                        .doubleValue()));
+    }
 
-private static Stream<MetricSample> newest(EtcdBackupStatus status, List<String> labels) {
+    private static Stream<MetricSample> newest(EtcdBackupStatus status, List<String> labels) {
         Optional<SnapshotReport> snapshot = Optional.ofNullable(status.snapshot());
         return Stream.of(
                         snapshot.map(found -> new MetricSample(Metric.LAST_SIZE, labels, found.size())),

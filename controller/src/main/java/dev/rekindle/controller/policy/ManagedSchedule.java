@@ -210,7 +210,8 @@ record ManagedSchedule(EtcdBackupSchedule schedule) {
                     .immediate(true)
                     .concurrency(Concurrency.FORBID)
                     .template(template)
-                    .retention(wanted.retention()).continuous(wanted.continuous())
+                    .retention(wanted.retention())
+                    .continuous(wanted.continuous())
                     .failedHistoryLimit(FAILED_HISTORY)
                     .build();
         }

@@ -120,29 +120,43 @@ final class ScheduleClient {
 
     /** Writes the status if it has changed, and returns the updated schedule. Throws on a conflict (409). */
     EtcdBackupSchedule writeStatus(EtcdBackupSchedule read, EtcdBackupScheduleStatus status) {
-        try { return writeStatusOnce(read, status);} catch (KubernetesClientException e) {
-if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) { throw e; }
-// A recording reports so often that a slow retention pass would never get to write.
-EtcdBackupSchedule live = live(read.getMetadata().getNamespace(), read.getMetadata().getName()).filter(found -> differInRecordingOnly(read, found)).orElseThrow(() -> e);
-return writeStatus(live, ScheduleStatusTransitions.withRecordingOf(status, live.getStatus()));
-}
-}
+        try {
+            return writeStatusOnce(read, status);
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw e;
+            }
+            // A recording reports so often that a slow retention pass would never get to write.
+            EtcdBackupSchedule live = live(
+                            read.getMetadata().getNamespace(),
+                            read.getMetadata().getName())
+                    .filter(found -> differInRecordingOnly(read, found))
+                    .orElseThrow(() -> e);
+            return writeStatus(live, ScheduleStatusTransitions.withRecordingOf(status, live.getStatus()));
+        }
+    }
 
-/** The same, but a recording's report is a conflict too. */
-EtcdBackupSchedule writeStatusOnce(EtcdBackupSchedule read, EtcdBackupScheduleStatus status) {
-if (status.equals(read.getStatus())) { return read; }
-var next = new EtcdBackupSchedule();
-next.setMetadata(new ObjectMetaBuilder(read.getMetadata()).build());
-next.setSpec(read.getSpec());
-next.setStatus(status);
-return client.resource(next).updateStatus();
-}
+    /** The same, but a recording's report is a conflict too. */
+    EtcdBackupSchedule writeStatusOnce(EtcdBackupSchedule read, EtcdBackupScheduleStatus status) {
+        if (status.equals(read.getStatus())) {
+            return read;
+        }
+        var next = new EtcdBackupSchedule();
+        next.setMetadata(new ObjectMetaBuilder(read.getMetadata()).build());
+        next.setSpec(read.getSpec());
+        next.setStatus(status);
+        return client.resource(next).updateStatus();
+    }
 
-private static boolean differInRecordingOnly(EtcdBackupSchedule read, EtcdBackupSchedule live) {
-return ScheduleId.of(read).equals(ScheduleId.of(live)) && !PolicyAnnotations.needsReconcile(live, read)
-&& read.getStatus() != null && live.getStatus() != null && !read.getStatus().equals(live.getStatus())
-&& ScheduleStatusTransitions.withRecordingOf(read.getStatus(), live.getStatus()).equals(live.getStatus());
-}
+    private static boolean differInRecordingOnly(EtcdBackupSchedule read, EtcdBackupSchedule live) {
+        return ScheduleId.of(read).equals(ScheduleId.of(live))
+                && !PolicyAnnotations.needsReconcile(live, read)
+                && read.getStatus() != null
+                && live.getStatus() != null
+                && !read.getStatus().equals(live.getStatus())
+                && ScheduleStatusTransitions.withRecordingOf(read.getStatus(), live.getStatus())
+                        .equals(live.getStatus());
+    }
 
     /** Builds the EtcdBackup for a scheduled time from the schedule's template. */
     static EtcdBackup newBackup(EtcdBackupSchedule schedule, ScheduledBackups own, Instant time) {

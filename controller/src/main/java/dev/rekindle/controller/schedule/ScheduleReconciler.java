@@ -1,10 +1,9 @@
 package dev.rekindle.controller.schedule;
 
 import dev.rekindle.api.Condition;
-import dev.rekindle.api.schedule.ContinuousReport;
-import org.jspecify.annotations.Nullable;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.schedule.Concurrency;
+import dev.rekindle.api.schedule.ContinuousReport;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
@@ -34,6 +33,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,26 +93,31 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
     }
 
     /** Creates a backup outside the timetable. Returns false if one is running or due anyway. */
-public boolean backUpNow(EtcdBackupSchedule schedule) {
-ScheduleId id = ScheduleId.of(schedule);
-EtcdBackupScheduleStatus status = schedule.getStatus();
-Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-if (!schedule.getMetadata().getGeneration().equals(status.observedGeneration()) || !status.active().isEmpty()
-|| (status.nextScheduleTime() != null && !status.nextScheduleTime().isAfter(now))) {
-return false;
-}
-ScheduledBackups own = resources.backups(id);
-boolean created = own.active().isEmpty() && resources.create(id, ScheduleClient.newBackup(schedule, own, now)) == ScheduleClient.Creation.CREATED;
-backups.propagateEvent(ResourceID.fromResource(schedule));
-return created;
-}
+    public boolean backUpNow(EtcdBackupSchedule schedule) {
+        ScheduleId id = ScheduleId.of(schedule);
+        EtcdBackupScheduleStatus status = schedule.getStatus();
+        Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        if (!schedule.getMetadata().getGeneration().equals(status.observedGeneration())
+                || !status.active().isEmpty()
+                || (status.nextScheduleTime() != null
+                        && !status.nextScheduleTime().isAfter(now))) {
+            return false;
+        }
+        ScheduledBackups own = resources.backups(id);
+        boolean created = own.active().isEmpty()
+                && resources.create(id, ScheduleClient.newBackup(schedule, own, now))
+                        == ScheduleClient.Creation.CREATED;
+        backups.propagateEvent(ResourceID.fromResource(schedule));
+        return created;
+    }
 
-/** Writes {@code status.continuous} and its condition. Throws if the schedule has changed since it was read. */
-public void reportRecording(EtcdBackupSchedule read, @Nullable ContinuousReport report, Optional<Condition> condition) {
-resources.writeStatusOnce(read, ScheduleStatusTransitions.withRecording(read.getStatus(), report, condition));
-}
+    /** Writes {@code status.continuous} and its condition. Throws if the schedule has changed since it was read. */
+    public void reportRecording(
+            EtcdBackupSchedule read, @Nullable ContinuousReport report, Optional<Condition> condition) {
+        resources.writeStatusOnce(read, ScheduleStatusTransitions.withRecording(read.getStatus(), report, condition));
+    }
 
-@Override
+    @Override
     public UpdateControl<EtcdBackupSchedule> reconcile(EtcdBackupSchedule seen, Context<EtcdBackupSchedule> context) {
         UpdateControl<EtcdBackupSchedule> nothing = UpdateControl.noUpdate();
         return reconcileOnce(

@@ -1,9 +1,8 @@
 package dev.rekindle.controller.schedule;
 
 import dev.rekindle.api.Condition;
-import dev.rekindle.api.schedule.ContinuousReport;
-import java.util.stream.Stream;
 import dev.rekindle.api.Reason;
+import dev.rekindle.api.schedule.ContinuousReport;
 import dev.rekindle.api.schedule.CopyStanding;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
@@ -21,6 +20,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Computes a schedule's status from its previous status and its existing backups. */
@@ -72,21 +72,30 @@ record ScheduleStatusTransitions(EtcdBackupSchedule schedule, ScheduledBackups b
     }
 
     /** Returns a status with these in place of its two parts that a recording writes. */
-static EtcdBackupScheduleStatus withRecording(EtcdBackupScheduleStatus status, @Nullable ContinuousReport report, Optional<Condition> condition) {
-return EtcdBackupScheduleStatusBuilder.builder(status).continuous(report)
-.conditions(Stream.concat(status.conditions().stream().filter(one -> !one.type().equals(ContinuousReport.CONDITION)), condition.stream()).toList()).build();
-}
+    static EtcdBackupScheduleStatus withRecording(
+            EtcdBackupScheduleStatus status, @Nullable ContinuousReport report, Optional<Condition> condition) {
+        return EtcdBackupScheduleStatusBuilder.builder(status)
+                .continuous(report)
+                .conditions(Stream.concat(
+                                status.conditions().stream()
+                                        .filter(one -> !one.type().equals(ContinuousReport.CONDITION)),
+                                condition.stream())
+                        .toList())
+                .build();
+    }
 
-/** Returns a status with the recording's parts of another. */
-static EtcdBackupScheduleStatus withRecordingOf(EtcdBackupScheduleStatus status, EtcdBackupScheduleStatus other) {
-return withRecording(status, other.continuous(), recording(other.conditions()));
-}
+    /** Returns a status with the recording's parts of another. */
+    static EtcdBackupScheduleStatus withRecordingOf(EtcdBackupScheduleStatus status, EtcdBackupScheduleStatus other) {
+        return withRecording(status, other.continuous(), recording(other.conditions()));
+    }
 
-private static Optional<Condition> recording(List<Condition> conditions) {
-return conditions.stream().filter(one -> one.type().equals(ContinuousReport.CONDITION)).findFirst();
-}
+    private static Optional<Condition> recording(List<Condition> conditions) {
+        return conditions.stream()
+                .filter(one -> one.type().equals(ContinuousReport.CONDITION))
+                .findFirst();
+    }
 
-private EtcdBackupScheduleStatusBuilder previous() {
+    private EtcdBackupScheduleStatusBuilder previous() {
         return schedule.getStatus() == null
                 ? EtcdBackupScheduleStatusBuilder.builder().conditions(List.of())
                 : EtcdBackupScheduleStatusBuilder.builder(schedule.getStatus());
@@ -175,8 +184,14 @@ private EtcdBackupScheduleStatusBuilder previous() {
     private EtcdBackupScheduleStatus finish(EtcdBackupScheduleStatusBuilder draft, Reason reason, String message) {
         String fitting = StatusText.truncate(message);
         draft.message(fitting);
-        draft.conditions(Stream.concat(new Conditions(draft.conditions(), schedule.getMetadata().getGeneration(), now)
-                        .forReason(reason, fitting).stream(), recording(draft.conditions()).stream()).toList());
+        draft.conditions(Stream.concat(
+                        new Conditions(
+                                        draft.conditions(),
+                                        schedule.getMetadata().getGeneration(),
+                                        now)
+                                .forReason(reason, fitting).stream(),
+                        recording(draft.conditions()).stream())
+                .toList());
         return draft.build();
     }
 }

@@ -7,10 +7,12 @@ import dev.rekindle.api.backup.Execution;
 import dev.rekindle.api.destination.NamespaceAccess;
 import dev.rekindle.api.policy.EtcdBackupPolicy;
 import dev.rekindle.api.policy.EtcdBackupPolicySpec;
+import dev.rekindle.api.schedule.Continuous;
 import dev.rekindle.controller.policy.EtcdCandidate.Kind;
 import dev.rekindle.controller.policy.EtcdCandidate.State;
 import dev.rekindle.controller.policy.ManagedSchedule.DesiredSchedule;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +61,18 @@ class DesiredScheduleTest {
                 .satisfies(name -> assertThat(name).matches("a{39}-[0-9a-f]{8}"));
         assertThat(wanted("H * * * *", "etcd", "team-a").names()).first().isEqualTo("etcd");
         assertThat(wanted("H * * * *", "etcd", "team-a").names()).hasSize(2).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void passesContinuousOnOnlyIfSet() {
+        DesiredSchedule wanted = wanted("H * * * *", "etcd", "team-a");
+        assertThat(ManagedSchedule.text(wanted.spec())).doesNotContain("continuous");
+
+        String spec = Serialization.asJson(wanted.policy().getSpec());
+        wanted.policy()
+                .setSpec(Serialization.unmarshal(
+                        "{\"continuous\": {}," + spec.substring(1), EtcdBackupPolicySpec.class));
+        assertThat(wanted.spec().continuous()).isEqualTo(new Continuous("2d"));
     }
 
     private static DesiredSchedule wanted(String schedule, String name, String namespace) {
