@@ -285,11 +285,15 @@ final class PreflightFixture implements AutoCloseable {
         return new Destinations(controller, installation());
     }
 
-    private Install installation() {
+    KubernetesClient controller() {
+        return controller;
+    }
+
+    Install installation() {
         return new Install(
                 namespace,
                 new Install.Directories(work, work.resolve("token")),
-                Install.Pods.ofCluster(Optional.empty(), Map.of()),
+                Install.Pods.ofCluster(Optional.of("example.com/controller:1"), Map.of()),
                 AddressPolicy.Loopback.ALLOWED,
                 List.of());
     }
@@ -372,7 +376,7 @@ final class PreflightFixture implements AutoCloseable {
                 object = upload.complete();
             }
             Manifest manifest = change.apply(manifest(object, form, report, cluster, backup));
-            new Publication(open.store(), Optional.empty()).write(keys, manifest);
+            new Publication(open.store(), open.signer()).write(keys, manifest);
             return new StoredObjectReport(
                     namespace,
                     keys.object().value(),
