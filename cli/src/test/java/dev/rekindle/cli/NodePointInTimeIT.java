@@ -58,8 +58,8 @@ class NodePointInTimeIT {
         try (EtcdHosts hosts = EtcdHosts.start(directory, 1)) {
             EtcdHosts.Host host = hosts.host(1);
             Path copies = host.path("/var/lib/rekindle");
-            Instant second = record(host, copies.resolve("a"), "early");
-            record(host, copies.resolve("b"), "late");
+            Instant second = record(host, copies.resolve("a/node-etcd1"), "early");
+            record(host, copies.resolve("b/node-etcd1"), "late");
             Path written = directory.resolve("written");
 
             assertThat(host.rekindle("node", "restore", "--at", "end", "--dry-run")
@@ -90,7 +90,13 @@ class NodePointInTimeIT {
                         Optional.empty(),
                         host.endpoint(),
                         ConnectionOptions.DEFAULTS.withTls(tls))) {
-            recorder.takeBase(() -> host.rekindle("backup", "--control-plane", "--to", backups.toUri())
+            recorder.takeBase(() -> (backups.endsWith("rekindle")
+                            ? host.rekindle("backup", "--control-plane")
+                            : host.rekindle(
+                                    "backup",
+                                    "--control-plane",
+                                    "--to",
+                                    backups.resolveSibling("").toUri()))
                     .orFail());
             host.put("/keys/" + key, "x");
             Instant second = recorder.awaitSecond();
