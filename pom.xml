@@ -273,12 +273,16 @@
         <artifactId>proto-google-common-protos</artifactId>
         <version>${googleprotos.version}</version>
       </dependency>
-      <!-- jetcd's stubs need Vert.x's types, but none of its transports: docs/decisions/0002. -->
+      <!-- jetcd's stubs need Vert.x's types, but neither its transports nor its JSON: docs/decisions/0002. -->
       <dependency>
         <groupId>io.etcd</groupId>
         <artifactId>jetcd-core</artifactId>
         <version>${jetcd.version}</version>
         <exclusions>
+          <exclusion>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
           <exclusion>
             <groupId>io.netty</groupId>
             <artifactId>*</artifactId>
@@ -290,6 +294,10 @@
         <artifactId>jetcd-grpc</artifactId>
         <version>${jetcd.version}</version>
         <exclusions>
+          <exclusion>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
           <exclusion>
             <groupId>io.netty</groupId>
             <artifactId>*</artifactId>

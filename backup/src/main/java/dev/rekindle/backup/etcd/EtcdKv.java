@@ -1,14 +1,14 @@
 package dev.rekindle.backup.etcd;
 
-import java.time.Duration;
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.options.CompactOption;
-import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
+import io.etcd.jetcd.options.CompactOption;
+import io.etcd.jetcd.options.GetOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -72,7 +72,8 @@ public final class EtcdKv {
     /** Compacts the history below a revision and waits until the rows are gone from the database. */
     public void compact(long revision) throws EtcdException {
         var physical = CompactOption.builder().withCompactPhysical(true).build();
-        calls.jetcd().send("compact at " + revision, client -> client.getKVClient().compact(revision, physical));
+        calls.jetcd()
+                .send("compact at " + revision, client -> client.getKVClient().compact(revision, physical));
     }
 
     /** Returns whether a compaction has passed this revision. */
@@ -89,8 +90,12 @@ public final class EtcdKv {
     }
 
     private long readAt(long revision, Duration timeout) throws EtcdException {
-        var count = GetOption.builder().withCountOnly(true).withRevision(revision).build();
-        return calls.jetcd().send("range", timeout, client -> client.getKVClient().get(EtcdWatch.ZERO, count)).getHeader().getRevision();
+        var count =
+                GetOption.builder().withCountOnly(true).withRevision(revision).build();
+        return calls.jetcd()
+                .send("range", timeout, client -> client.getKVClient().get(EtcdWatch.ZERO, count))
+                .getHeader()
+                .getRevision();
     }
 
     /** Returns the latest committed revision within a shorter time than other calls get. */

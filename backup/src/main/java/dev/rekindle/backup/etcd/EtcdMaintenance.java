@@ -79,7 +79,8 @@ public final class EtcdMaintenance {
 
     /** Returns the status within another time than other calls get. */
     public MemberStatus status(Duration timeout) throws EtcdException {
-        return status(calls.unary("status", MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), timeout));
+        return status(
+                calls.unary("status", MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), timeout));
     }
 
     private static MemberStatus status(StatusResponse answer) {

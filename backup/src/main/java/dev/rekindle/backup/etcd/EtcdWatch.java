@@ -1,34 +1,34 @@
 package dev.rekindle.backup.etcd;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import com.google.protobuf.ByteString;
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
 import com.google.protobuf.CodedInputStream;
-import java.util.function.Consumer;
-import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.List;
-import io.grpc.MethodDescriptor;
-import java.util.Objects;
-import java.util.stream.Stream;
-import java.io.UncheckedIOException;
+import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.UnsafeByteOperations;
-import io.etcd.jetcd.Client;
-import io.grpc.Status;
-import io.grpc.Channel;
-import io.grpc.ClientInterceptor;
 import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Watch;
-import io.etcd.jetcd.watch.WatchEvent;
-import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.WatchResponse;
 import io.etcd.jetcd.common.exception.CompactedException;
-import com.google.protobuf.DiscardUnknownFieldsParser;
+import io.etcd.jetcd.options.WatchOption;
+import io.etcd.jetcd.watch.WatchEvent;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A watch of all keys. It ends at its first failure, because jetcd skips revisions when it reconnects. */
 public final class EtcdWatch implements AutoCloseable {
@@ -41,7 +41,8 @@ public final class EtcdWatch implements AutoCloseable {
     private static final int MIN_EVENT_BYTES = 128;
 
     /** All watches share one thread, so the heap holds one decoded response at a time. */
-    private static final Executor DECODER = Executors.newSingleThreadExecutor(Thread.ofPlatform().name("etcd-watch").daemon().factory());
+    private static final Executor DECODER = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("etcd-watch").daemon().factory());
 
     /** An event, with the value of the row that etcd wrote for it. */
     public record Row(long revision, boolean deletion, long lease, ByteString bytes) {}
@@ -62,28 +63,47 @@ public final class EtcdWatch implements AutoCloseable {
         Channel channel = calls.authenticated();
         client = JetcdCalls.client(new ClientInterceptor() {
             @Override
-            public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel unused) {
+            public <Q, A> ClientCall<Q, A> interceptCall(
+                    MethodDescriptor<Q, A> method, CallOptions options, Channel unused) {
                 // An expired deadline keeps jetcd's reconnect from reaching etcd.
                 CallOptions once = ended.get() ? options.withDeadlineAfter(Duration.ZERO) : options;
                 return channel.newCall(
-                        method.toBuilder().setResponseMarshaller(new Bounded<>(method.getResponseMarshaller(), maxBytes)).build(),
+                        method.toBuilder()
+                                .setResponseMarshaller(new Bounded<>(method.getResponseMarshaller(), maxBytes))
+                                .build(),
                         once.withExecutor(DECODER).withMaxInboundMessageSize(maxBytes));
             }
         });
         Consumer<Throwable> fail = failure -> {
             if (!ended.getAndSet(true)) {
-                listener.failed(failure instanceof CompactedException
-                        ? new EtcdException(EtcdException.Kind.COMPACTED, calls.endpoint(), "a compaction cancelled the watch")
-                        : calls.explain("watch all keys", withStatus(failure)));
+                listener.failed(
+                        failure instanceof CompactedException
+                                ? new EtcdException(
+                                        EtcdException.Kind.COMPACTED,
+                                        calls.endpoint(),
+                                        "a compaction cancelled the watch")
+                                : calls.explain("watch all keys", withStatus(failure)));
             }
         };
-        client.getWatchClient().watch(ZERO,
-                WatchOption.builder().withRange(ZERO).withRevision(revision).withRequireLeader(true).withCreateNotify(true).build(),
-                Watch.listener(response -> {
-                    if (!ended.get()) {
-                        listener.received(response.getEvents().stream().map(EtcdWatch::row).toList());
-                    }
-                }, fail, () -> fail.accept(new IOException("etcd ended the stream"))));
+        client.getWatchClient()
+                .watch(
+                        ZERO,
+                        WatchOption.builder()
+                                .withRange(ZERO)
+                                .withRevision(revision)
+                                .withRequireLeader(true)
+                                .withCreateNotify(true)
+                                .build(),
+                        Watch.listener(
+                                response -> {
+                                    if (!ended.get()) {
+                                        listener.received(response.getEvents().stream()
+                                                .map(EtcdWatch::row)
+                                                .toList());
+                                    }
+                                },
+                                fail,
+                                () -> fail.accept(new IOException("etcd ended the stream"))));
     }
 
     /** Returns whether a watch failed because a response was over its limit. */
@@ -95,18 +115,26 @@ public final class EtcdWatch implements AutoCloseable {
     /** Restores the text of a status, of which jetcd keeps only message and cause. */
     private static Throwable withStatus(Throwable failure) {
         String text = String.valueOf(failure.getMessage());
-        return Status.UNKNOWN.withDescription(text.substring(Math.max(0, text.indexOf("etcdserver:")))).withCause(failure).asException();
+        return Status.UNKNOWN
+                .withDescription(text.substring(Math.max(0, text.indexOf("etcdserver:"))))
+                .withCause(failure)
+                .asException();
     }
 
     private static Row row(WatchEvent event) {
         var changed = event.getKeyValue();
         boolean deletion = event.getEventType() == WatchEvent.EventType.DELETE;
-        var row = KeyValue.newBuilder().setKey(UnsafeByteOperations.unsafeWrap(changed.getKey().getBytes()));
+        var row = KeyValue.newBuilder()
+                .setKey(UnsafeByteOperations.unsafeWrap(changed.getKey().getBytes()));
         if (!deletion) {
-            row.setCreateRevision(changed.getCreateRevision()).setModRevision(changed.getModRevision()).setVersion(changed.getVersion())
-                    .setValue(UnsafeByteOperations.unsafeWrap(changed.getValue().getBytes())).setLease(changed.getLease());
+            row.setCreateRevision(changed.getCreateRevision())
+                    .setModRevision(changed.getModRevision())
+                    .setVersion(changed.getVersion())
+                    .setValue(UnsafeByteOperations.unsafeWrap(changed.getValue().getBytes()))
+                    .setLease(changed.getLease());
         }
-        return new Row(changed.getModRevision(), deletion, row.getLease(), row.build().toByteString());
+        return new Row(
+                changed.getModRevision(), deletion, row.getLease(), row.build().toByteString());
     }
 
     @Override
@@ -116,7 +144,8 @@ public final class EtcdWatch implements AutoCloseable {
     }
 
     /** Refuses a response of so many small fields that their objects would exhaust the heap. */
-    private record Bounded<A>(MethodDescriptor.Marshaller<A> plain, int maxBytes) implements MethodDescriptor.Marshaller<A> {
+    private record Bounded<A>(MethodDescriptor.Marshaller<A> plain, int maxBytes)
+            implements MethodDescriptor.Marshaller<A> {
         @Override
         public InputStream stream(A value) {
             return plain.stream(value);
@@ -134,7 +163,8 @@ public final class EtcdWatch implements AutoCloseable {
                     }
                     fields.skipField(fields.readTag());
                 }
-                return (A) DiscardUnknownFieldsParser.wrap(WatchResponse.parser()).parseFrom(bytes);
+                return (A)
+                        DiscardUnknownFieldsParser.wrap(WatchResponse.parser()).parseFrom(bytes);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -1,6 +1,5 @@
 package dev.rekindle.backup.etcd;
 
-import org.jspecify.annotations.Nullable;
 import dev.rekindle.backup.etcd.EtcdException.Kind;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;
@@ -18,6 +17,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** Sends gRPC calls with a deadline and an auth token, renews an expired token once, and translates errors. */
 final class GrpcCalls {

@@ -1,20 +1,20 @@
 package dev.rekindle.backup.etcd;
 
+import io.etcd.jetcd.Client;
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ClientCall;
-import java.util.concurrent.CompletableFuture;
+import io.grpc.ClientInterceptor;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.Function;
-import io.grpc.MethodDescriptor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import io.etcd.jetcd.Client;
-import io.grpc.Status;
-import io.grpc.Channel;
-import io.grpc.ClientInterceptor;
+import java.util.function.Function;
 
 /** Sends the calls of jetcd's client over the connection's channel, which handles TLS, tokens and the address guard. */
 final class JetcdCalls {
@@ -29,7 +29,8 @@ final class JetcdCalls {
         this.timeout = timeout;
         this.client = client(new ClientInterceptor() {
             @Override
-            public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel unused) {
+            public <Q, A> ClientCall<Q, A> interceptCall(
+                    MethodDescriptor<Q, A> method, CallOptions options, Channel unused) {
                 return calls.withToken().newCall(method, options.withDeadlineAfter(timeout));
             }
         });
@@ -37,8 +38,13 @@ final class JetcdCalls {
 
     /** Creates a client whose own channel gets no call, and so never resolves its target or connects. */
     static Client client(ClientInterceptor route) {
-        return Client.builder().target("dns:///unused.invalid").interceptor(route).executorService(THREADS)
-                .waitForReady(false).retryMaxAttempts(0).build();
+        return Client.builder()
+                .target("dns:///unused.invalid")
+                .interceptor(route)
+                .executorService(THREADS)
+                .waitForReady(false)
+                .retryMaxAttempts(0)
+                .build();
     }
 
     <A> A send(String action, Function<Client, CompletableFuture<A>> call) throws EtcdException {

@@ -1,24 +1,24 @@
 package dev.rekindle.backup.recorder;
 
-import java.util.Collections;
-import java.time.Duration;
+import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
+import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.log.ListedSegment;
 import dev.rekindle.backup.log.LogException;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import dev.rekindle.backup.log.SegmentHeader;
 import dev.rekindle.backup.log.SegmentId;
 import dev.rekindle.backup.log.TimeMark;
 import dev.rekindle.backup.recorder.ContinuousBackup.Config;
 import dev.rekindle.backup.recorder.RecorderState.Part;
 import dev.rekindle.backup.recorder.Timeline.EndedException;
-import dev.rekindle.backup.etcd.MemberStatus;
-import dev.rekindle.backup.etcd.Endpoint;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Connects to one member after another, and decides whether the timeline continues or a new one starts. */
 final class ChangeRecorder {
@@ -37,7 +37,12 @@ final class ChangeRecorder {
     private boolean loaded;
     private int member;
 
-    ChangeRecorder(Config config, RecorderState state, MemoryShare memory, SegmentUploader uploader, LogMaintenance maintenance) {
+    ChangeRecorder(
+            Config config,
+            RecorderState state,
+            MemoryShare memory,
+            SegmentUploader uploader,
+            LogMaintenance maintenance) {
         this.config = config;
         this.options = config.options();
         this.state = state;
@@ -98,7 +103,10 @@ final class ChangeRecorder {
 
     /** Takes over only after the log has stopped growing. */
     private void standBy() throws IOException, InterruptedException {
-        state.report(Part.WATCH, "another recorder writes to " + config.log().location() + "; stop one of them, or give each its own directory");
+        state.report(
+                Part.WATCH,
+                "another recorder writes to " + config.log().location()
+                        + "; stop one of them, or give each its own directory");
         uploader.discard();
         load();
         Optional<SegmentId> seen;
@@ -116,7 +124,8 @@ final class ChangeRecorder {
         newest = last.map(ListedSegment::id);
         try {
             if (last.isPresent()) {
-                timeline = new Timeline(config, memory, Timeline.after(config.log().header(last.get())));
+                timeline =
+                        new Timeline(config, memory, Timeline.after(config.log().header(last.get())));
             }
         } catch (LogException e) {
             if (e.reason() != LogException.Reason.DAMAGED) {
@@ -134,9 +143,11 @@ final class ChangeRecorder {
             List<Endpoint> endpoints = access.endpoints();
             for (int left = endpoints.size(); left > 0 && !state.closing; left--) {
                 boolean answered = false;
-                try (var etcd = EtcdConnection.open(endpoints.get(Math.floorMod(member++, endpoints.size())), access.options())) {
+                try (var etcd = EtcdConnection.open(
+                        endpoints.get(Math.floorMod(member++, endpoints.size())), access.options())) {
                     Instant sent = options.clock().instant();
-                    long revision = etcd.kv().linearizableRevision(options.callTimeout().multipliedBy(2));
+                    long revision =
+                            etcd.kv().linearizableRevision(options.callTimeout().multipliedBy(2));
                     var mark = new TimeMark(sent, options.clock().instant(), revision, 0, 0);
                     Timeline current = timelineAt(mark, etcd.maintenance().status());
                     answered = true;
@@ -160,10 +171,26 @@ final class ChangeRecorder {
         String clusterId = Long.toHexString(status.clusterId());
         long revision = mark.revision();
         if (timeline == null || timeline.next().previous().isEmpty()) {
-            SegmentId id = timeline == null ? SegmentId.first(mark.answered(), newest)
-                    : Collections.max(List.of(timeline.next().id(), SegmentId.first(mark.answered(), Optional.empty())));
+            SegmentId id = timeline == null
+                    ? SegmentId.first(mark.answered(), newest)
+                    : Collections.max(
+                            List.of(timeline.next().id(), SegmentId.first(mark.answered(), Optional.empty())));
             newest = Optional.of(id);
-            timeline = new Timeline(config, memory, new SegmentHeader(id, Optional.empty(), cause, clusterId, status.raftIndex(), revision, revision, List.of(mark), List.of(), List.of(), List.of()));
+            timeline = new Timeline(
+                    config,
+                    memory,
+                    new SegmentHeader(
+                            id,
+                            Optional.empty(),
+                            cause,
+                            clusterId,
+                            status.raftIndex(),
+                            revision,
+                            revision,
+                            List.of(mark),
+                            List.of(),
+                            List.of(),
+                            List.of()));
         }
         SegmentHeader known = timeline.next();
         long behind = revision - known.afterRevision();
@@ -171,7 +198,8 @@ final class ChangeRecorder {
             throw new EndedException("etcd was restored or replaced: its cluster ID changed");
         }
         if (behind < 0) {
-            throw new EndedException("etcd was restored: it went back from revision " + known.afterRevision() + " to " + revision);
+            throw new EndedException(
+                    "etcd was restored: it went back from revision " + known.afterRevision() + " to " + revision);
         }
         if (status.raftIndex() < known.raftIndex()) {
             throw new EndedException("etcd was restored: its raft index went back");

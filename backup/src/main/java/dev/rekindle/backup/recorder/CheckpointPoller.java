@@ -1,12 +1,12 @@
 package dev.rekindle.backup.recorder;
 
-import java.util.function.Consumer;
-import java.time.Duration;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.etcd.HashKvAnswer;
-import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.backup.etcd.MemberStatus;
+import dev.rekindle.snapshot.HashKv;
+import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -61,10 +61,15 @@ final class CheckpointPoller implements Runnable {
         boolean small = member.databaseSizeInUse() <= (member.isLeader() ? MAX_LEADER_SCAN : MAX_FOLLOWER_SCAN);
         long finished = compaction;
         findCompaction(member.revision());
-        if (finished > askedCompaction && (small || finished > firstCompaction) && !WITHOUT_CACHE.matcher(member.version()).matches()) {
+        if (finished > askedCompaction
+                && (small || finished > firstCompaction)
+                && !WITHOUT_CACHE.matcher(member.version()).matches()) {
             askedCompaction = finished;
             hash(finished);
-        } else if (++polls >= POLLS_BEFORE_SCAN && small && finished == compaction && member.revision() > hashedRevision) {
+        } else if (++polls >= POLLS_BEFORE_SCAN
+                && small
+                && finished == compaction
+                && member.revision() > hashedRevision) {
             hash(member.revision());
         }
     }

@@ -1,15 +1,15 @@
 package dev.rekindle.backup.recorder;
 
-import dev.rekindle.backup.log.ChangeLog;
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import java.time.Duration;
-import java.io.IOException;
-import java.util.List;
-import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.backup.encoding.ObjectEncoding;
-import java.util.Optional;
-import dev.rekindle.backup.recorder.RecorderState.Part;
+import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
+import dev.rekindle.backup.log.ChangeLog;
+import dev.rekindle.backup.manifest.ManifestSigner;
+import dev.rekindle.backup.recorder.RecorderState.Part;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** Records one etcd in a change log and keeps its window, through every failure, until it is closed. Thread-safe. */
 public final class ContinuousBackup implements AutoCloseable {
@@ -18,7 +18,14 @@ public final class ContinuousBackup implements AutoCloseable {
      *
      * @param reservedBytes free space that the log never uses, if the store knows its free space
      */
-    public record Config(ChangeLog log, ObjectEncoding encoding, Optional<ManifestSigner> signer, Source etcd, Duration window, long reservedBytes, RecorderOptions options) {}
+    public record Config(
+            ChangeLog log,
+            ObjectEncoding encoding,
+            Optional<ManifestSigner> signer,
+            Source etcd,
+            Duration window,
+            long reservedBytes,
+            RecorderOptions options) {}
 
     /** Finds etcd. */
     public interface Source {
@@ -60,8 +67,11 @@ public final class ContinuousBackup implements AutoCloseable {
         maintenance = new LogMaintenance(config, state, summary);
         uploader = new SegmentUploader(config, state, memory, summary, maintenance);
         callTimeout = config.options().callTimeout();
-        threads = List.of(thread("recorder", new ChangeRecorder(config, state, memory, uploader, maintenance)::run),
-                thread("log-uploader", uploader::run), thread("log-maintenance", () -> maintenance.run(listener)), thread("log-activity", maintenance::recount));
+        threads = List.of(
+                thread("recorder", new ChangeRecorder(config, state, memory, uploader, maintenance)::run),
+                thread("log-uploader", uploader::run),
+                thread("log-maintenance", () -> maintenance.run(listener)),
+                thread("log-activity", maintenance::recount));
     }
 
     /** Starts recording, and returns at once. */
@@ -72,15 +82,17 @@ public final class ContinuousBackup implements AutoCloseable {
     }
 
     private Thread thread(String name, Task task) {
-        return Thread.ofVirtual().name(name)
-                .uncaughtExceptionHandler((_, error) -> state.report(Part.THREAD, "the " + name + " stopped: " + error + "; restart this program"))
+        return Thread.ofVirtual()
+                .name(name)
+                .uncaughtExceptionHandler((_, error) ->
+                        state.report(Part.THREAD, "the " + name + " stopped: " + error + "; restart this program"))
                 .unstarted(() -> {
-            try {
-                task.run();
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
-        });
+                    try {
+                        task.run();
+                    } catch (InterruptedException _) {
+                        Thread.currentThread().interrupt();
+                    }
+                });
     }
 
     /** Reads the window again and applies retention, in the background. Call it after each full backup. */

@@ -1,6 +1,7 @@
 package dev.rekindle.backup.recorder;
 
 import java.time.Duration;
+
 /** A time on the monotonic clock, which does not step. */
 record Countdown(long end) {
     static Countdown of(Duration length) {

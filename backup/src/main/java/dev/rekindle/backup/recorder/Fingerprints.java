@@ -1,12 +1,12 @@
 package dev.rekindle.backup.recorder;
 
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import java.io.IOException;
-import java.util.List;
 import dev.rekindle.backup.encoding.Sha256;
 import dev.rekindle.backup.log.Change;
 import io.etcd.jetcd.api.KeyValue;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Recognizes a revision by a digest of all its changes, which is followed by one for each change if there are few. */
 final class Fingerprints {
@@ -20,7 +20,12 @@ final class Fingerprints {
         var all = new Sha256();
         var prints = new ArrayList<String>();
         for (Change change : changes) {
-            byte[] row = withValues ? change.row().toByteArray() : KeyValue.parseFrom(change.row()).toBuilder().clearValue().build().toByteArray();
+            byte[] row = withValues
+                    ? change.row().toByteArray()
+                    : KeyValue.parseFrom(change.row()).toBuilder()
+                            .clearValue()
+                            .build()
+                            .toByteArray();
             all.update(ByteBuffer.wrap(row));
             if (changes.size() <= MAX_LISTED) {
                 prints.add(Sha256.hexOf(row).substring(0, DIGITS));
@@ -33,7 +38,8 @@ final class Fingerprints {
     /** Compares changes with digests of either kind. A compaction at their revision leaves only some of them. */
     static boolean match(List<String> recorded, List<Change> changes, boolean compacted) throws IOException {
         for (List<String> seen : List.of(of(changes, true), of(changes, false))) {
-            if (seen.equals(recorded) || (compacted && (recorded.size() == 1 || recorded.containsAll(seen.subList(1, seen.size()))))) {
+            if (seen.equals(recorded)
+                    || (compacted && (recorded.size() == 1 || recorded.containsAll(seen.subList(1, seen.size()))))) {
                 return true;
             }
         }

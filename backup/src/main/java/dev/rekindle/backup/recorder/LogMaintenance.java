@@ -1,17 +1,17 @@
 package dev.rekindle.backup.recorder;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.time.Duration;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
 import dev.rekindle.backup.log.ListedSegment;
 import dev.rekindle.backup.log.LogIndex;
 import dev.rekindle.backup.log.LogRetention;
-import java.util.Optional;
 import dev.rekindle.backup.log.SegmentHeader;
 import dev.rekindle.backup.recorder.ContinuousBackup.Config;
 import dev.rekindle.backup.recorder.RecorderState.Part;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Does all that takes a listing: reads the window, asks for a base, and deletes old segments. */
 final class LogMaintenance {
@@ -47,9 +47,14 @@ final class LogMaintenance {
         index.runs().reversed().stream().findFirst().ifPresent(run -> summary.continueFrom(run.last()));
         List<ListedSegment> newestFirst = index.segments().reversed();
         if (!loaded) {
-            uncounted = newestFirst.stream().limit(MAX_RECOUNTED)
-                    .takeWhile(each -> each.object().lastModified().plus(RECOUNT_PERIOD).isAfter(newestFirst.getFirst().object().lastModified()))
-                    .toList().reversed();
+            uncounted = newestFirst.stream()
+                    .limit(MAX_RECOUNTED)
+                    .takeWhile(each -> each.object()
+                            .lastModified()
+                            .plus(RECOUNT_PERIOD)
+                            .isAfter(newestFirst.getFirst().object().lastModified()))
+                    .toList()
+                    .reversed();
             loaded = true;
             state.signal();
         }
@@ -102,7 +107,9 @@ final class LogMaintenance {
             if (needsBase() && timeline.equals(summary.timeline()) && !backedUp.get()) {
                 baseDue = Countdown.of(baseDelay.next());
                 try {
-                    listener.baseNeeded(summary.last().flatMap(SegmentHeader::cause).orElse("the recorded changes have no full backup"));
+                    listener.baseNeeded(summary.last()
+                            .flatMap(SegmentHeader::cause)
+                            .orElse("the recorded changes have no full backup"));
                 } catch (RuntimeException e) {
                     state.event("a full backup could not be started: " + e.getMessage());
                 }
@@ -111,19 +118,34 @@ final class LogMaintenance {
     }
 
     private boolean isDue() {
-        return loaded && !state.fenced && (backedUp.get() || retentionDue.isOver() || !summary.timeline().equals(listedTimeline) || needsBase());
+        return loaded
+                && !state.fenced
+                && (backedUp.get()
+                        || retentionDue.isOver()
+                        || !summary.timeline().equals(listedTimeline)
+                        || needsBase());
     }
 
     private boolean needsBase() {
-        return state.watching && !state.fenced && !state.closing && !state.isFailing(Part.STORE) && baseDue.isOver()
-                && summary.timeline().equals(state.timeline) && !summary.hasBase();
+        return state.watching
+                && !state.fenced
+                && !state.closing
+                && !state.isFailing(Part.STORE)
+                && baseDue.isOver()
+                && summary.timeline().equals(state.timeline)
+                && !summary.hasBase();
     }
 
     /** A backup is a base only once the stored segments reach its revision. */
     private void flush() throws InterruptedException {
         Instant now = options.clock().instant();
         state.flushUntil = now;
-        state.await(options.callTimeout().multipliedBy(3), () -> !state.watching || summary.last().filter(last -> !last.marks().getLast().sent().isBefore(now)).isPresent());
+        state.await(
+                options.callTimeout().multipliedBy(3),
+                () -> !state.watching
+                        || summary.last()
+                                .filter(last -> !last.marks().getLast().sent().isBefore(now))
+                                .isPresent());
         state.flushUntil = Instant.MIN;
     }
 
@@ -131,7 +153,9 @@ final class LogMaintenance {
     private synchronized boolean retain(Duration window) throws IOException {
         LogIndex index = summary.list(config.log());
         // Two recorders that each started a timeline never write the same segment. The older timeline yields.
-        if (state.watching && !index.runs().isEmpty() && index.runs().getLast().last().id().timeline().compareTo(state.timeline) > 0) {
+        if (state.watching
+                && !index.runs().isEmpty()
+                && index.runs().getLast().last().id().timeline().compareTo(state.timeline) > 0) {
             state.fenced = true;
             return false;
         }
@@ -155,7 +179,8 @@ final class LogMaintenance {
             for (Duration window = config.window(); spare < bytes && window.isPositive(); spare = spareBytes()) {
                 window = Duration.ofMinutes(window.toMinutes() / 2);
                 if (retain(window)) {
-                    state.event("the store is nearly full, so the window was shortened to " + window.toMinutes() + " minutes; add space");
+                    state.event("the store is nearly full, so the window was shortened to " + window.toMinutes()
+                            + " minutes; add space");
                 }
             }
             shorteningDue = Countdown.of(spare < bytes ? options.retentionInterval() : Duration.ZERO);
@@ -164,7 +189,8 @@ final class LogMaintenance {
         uncheckedBytes = (spare - bytes) / 8;
         spaceCheckDue = Countdown.of(options.retryInterval().multipliedBy(60));
         if (spare < bytes) {
-            throw new IOException(config.log().location() + " has no room for changes beside the " + config.reservedBytes() + " bytes that stay free; add space");
+            throw new IOException(config.log().location() + " has no room for changes beside the "
+                    + config.reservedBytes() + " bytes that stay free; add space");
         }
     }
 

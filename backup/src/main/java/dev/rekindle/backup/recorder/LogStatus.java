@@ -1,10 +1,11 @@
 package dev.rekindle.backup.recorder;
 
+import dev.rekindle.backup.log.RestoreWindow;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import dev.rekindle.backup.log.RestoreWindow;
+
 /**
  * The state of a continuous backup.
  *
@@ -13,7 +14,13 @@ import dev.rekindle.backup.log.RestoreWindow;
  * @param checkpointRevision the latest revision for which etcd's HashKV is stored
  * @param activity the latest 60 minutes with changes and the 30 busiest earlier ones, oldest first
  */
-public record LogStatus(boolean recording, Optional<String> problem, Optional<Instant> safeUntil, RestoreWindow window, OptionalLong checkpointRevision, List<Minute> activity) {
+public record LogStatus(
+        boolean recording,
+        Optional<String> problem,
+        Optional<Instant> safeUntil,
+        RestoreWindow window,
+        OptionalLong checkpointRevision,
+        List<Minute> activity) {
     public LogStatus {
         activity = List.copyOf(activity);
     }

@@ -1,18 +1,18 @@
 package dev.rekindle.backup.recorder;
 
-import java.util.ArrayList;
 import dev.rekindle.backup.log.ChangeLog;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
 import dev.rekindle.backup.log.LogIndex;
-import java.util.Optional;
-import java.util.OptionalLong;
 import dev.rekindle.backup.log.RestoreWindow;
 import dev.rekindle.backup.log.SegmentHeader;
-import java.util.stream.Stream;
 import dev.rekindle.backup.log.TimeMark;
 import dev.rekindle.backup.recorder.RecorderState.Part;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** What the store holds, known from the last listing and the segments stored since. Thread-safe. */
 final class LogSummary {
@@ -35,7 +35,12 @@ final class LogSummary {
             synchronized (this) {
                 window = listed;
                 for (Added added : whileListing) {
-                    if (index.segments().isEmpty() || added.header().id().compareTo(index.segments().getLast().id()) > 0) {
+                    if (index.segments().isEmpty()
+                            || added.header()
+                                            .id()
+                                            .compareTo(
+                                                    index.segments().getLast().id())
+                                    > 0) {
                         window = window.with(added.header(), added.size());
                     }
                 }
@@ -93,15 +98,28 @@ final class LogSummary {
     }
 
     synchronized boolean hasBase() {
-        return window.last().filter(range -> range.timeline().equals(timeline())
-                && range.lastRevision() >= last.orElseThrow().lastRevision() && !range.to().isBefore(last.orElseThrow().end())).isPresent();
+        return window.last()
+                .filter(range -> range.timeline().equals(timeline())
+                        && range.lastRevision() >= last.orElseThrow().lastRevision()
+                        && !range.to().isBefore(last.orElseThrow().end()))
+                .isPresent();
     }
 
     synchronized LogStatus status(RecorderState state) {
         boolean based = hasBase() && timeline().equals(state.timeline);
-        boolean recording = state.watching && based && !state.fenced && Stream.of(Part.THREAD, Part.STORE, Part.WATCH).noneMatch(state::isFailing);
-        String waiting = state.watching ? "waiting for a full backup, without which changes cannot be restored" : "not connected to etcd";
-        return new LogStatus(recording, state.problem().or(() -> recording ? Optional.empty() : Optional.of(waiting)), safeUntil, window,
-                checkpoint > 0 ? OptionalLong.of(checkpoint) : OptionalLong.empty(), activity.within(window));
+        boolean recording = state.watching
+                && based
+                && !state.fenced
+                && Stream.of(Part.THREAD, Part.STORE, Part.WATCH).noneMatch(state::isFailing);
+        String waiting = state.watching
+                ? "waiting for a full backup, without which changes cannot be restored"
+                : "not connected to etcd";
+        return new LogStatus(
+                recording,
+                state.problem().or(() -> recording ? Optional.empty() : Optional.of(waiting)),
+                safeUntil,
+                window,
+                checkpoint > 0 ? OptionalLong.of(checkpoint) : OptionalLong.empty(),
+                activity.within(window));
     }
 }

@@ -1,6 +1,7 @@
 package dev.rekindle.backup.recorder;
 
 import java.util.concurrent.atomic.AtomicLong;
+
 /** One recorder's part of the heap that all recorders of a JVM may fill with changes that are not stored yet. */
 final class MemoryShare {
     static final long TOTAL = Runtime.getRuntime().maxMemory() / 4;

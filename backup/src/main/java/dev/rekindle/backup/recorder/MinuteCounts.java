@@ -1,14 +1,14 @@
 package dev.rekindle.backup.recorder;
 
-import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
-import java.time.Instant;
-import java.util.List;
-import java.util.NavigableMap;
 import dev.rekindle.backup.log.RestoreWindow;
 import dev.rekindle.backup.log.TimeMark;
-import java.util.TreeMap;
 import dev.rekindle.backup.recorder.LogStatus.Minute;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /** Counts changes by minute, and finds where the busiest seconds of each began. Not thread-safe. */
 final class MinuteCounts {
@@ -32,29 +32,47 @@ final class MinuteCounts {
             Instant time = mark.answered().truncatedTo(ChronoUnit.MINUTES);
             // A burst rarely starts on the second, so it can rise twice in a row.
             boolean rises = mark.changes() > BURST_FACTOR * before.changes();
-            if ((rises && !rising) || burstStart.isBefore(time.minusSeconds(60)) || burstStart.isAfter(mark.answered())) {
+            if ((rises && !rising)
+                    || burstStart.isBefore(time.minusSeconds(60))
+                    || burstStart.isAfter(mark.answered())) {
                 Instant second = RestoreWindow.roundUp(before.answered());
                 burstStart = second.isBefore(mark.answered()) ? second : second.minusSeconds(1);
             }
             rising = rises;
             if (mark.changes() > 0) {
-                minutes.merge(time, new Counted(new Minute(time, mark.changes(), mark.deletions(), burstStart), mark.changes()), MinuteCounts::sum);
+                minutes.merge(
+                        time,
+                        new Counted(new Minute(time, mark.changes(), mark.deletions(), burstStart), mark.changes()),
+                        MinuteCounts::sum);
             }
             if (minutes.size() > LATEST + BUSIEST) {
-                minutes.values().stream().limit(BUSIEST + 1).map(Counted::minute).min(Comparator.comparingLong(Minute::changes)).ifPresent(quietest -> minutes.remove(quietest.time()));
+                minutes.values().stream()
+                        .limit(BUSIEST + 1)
+                        .map(Counted::minute)
+                        .min(Comparator.comparingLong(Minute::changes))
+                        .ifPresent(quietest -> minutes.remove(quietest.time()));
             }
         }
     }
 
     private static Counted sum(Counted one, Counted other) {
         Counted busier = other.peak > one.peak ? other : one;
-        return new Counted(new Minute(one.minute.time(), one.minute.changes() + other.minute.changes(), one.minute.deletions() + other.minute.deletions(), busier.minute.before()), busier.peak);
+        return new Counted(
+                new Minute(
+                        one.minute.time(),
+                        one.minute.changes() + other.minute.changes(),
+                        one.minute.deletions() + other.minute.deletions(),
+                        busier.minute.before()),
+                busier.peak);
     }
 
     /** Forgets the minutes before the window, and returns the others. */
     List<Minute> within(RestoreWindow window) {
-        window.ranges().stream().map(RestoreWindow.Range::from).min(Comparator.naturalOrder())
-                .ifPresent(from -> minutes.headMap(from.minusSeconds(1).truncatedTo(ChronoUnit.MINUTES)).clear());
+        window.ranges().stream()
+                .map(RestoreWindow.Range::from)
+                .min(Comparator.naturalOrder())
+                .ifPresent(from -> minutes.headMap(from.minusSeconds(1).truncatedTo(ChronoUnit.MINUTES))
+                        .clear());
         return minutes.values().stream().map(Counted::minute).toList();
     }
 }

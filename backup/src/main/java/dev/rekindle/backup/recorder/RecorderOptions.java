@@ -1,8 +1,9 @@
 package dev.rekindle.backup.recorder;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.InstantSource;
-import io.soabase.recordbuilder.core.RecordBuilder;
+
 /**
  * The intervals and limits of a recorder.
  *
@@ -17,7 +18,28 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param maxMessageBytes the largest response of the watch; twice as much may wait for the store
  */
 @RecordBuilder
-public record RecorderOptions(Duration markInterval, Duration sealInterval, Duration idleInterval, Duration checkpointInterval, Duration retentionInterval, Duration retryInterval, Duration callTimeout, long maxCatchUp, int maxMessageBytes, InstantSource clock) implements RecorderOptionsBuilder.With {
+public record RecorderOptions(
+        Duration markInterval,
+        Duration sealInterval,
+        Duration idleInterval,
+        Duration checkpointInterval,
+        Duration retentionInterval,
+        Duration retryInterval,
+        Duration callTimeout,
+        long maxCatchUp,
+        int maxMessageBytes,
+        InstantSource clock)
+        implements RecorderOptionsBuilder.With {
     /** Stores changes every five seconds. A response may take 64 MiB, or a sixteenth of the heap if that is less. */
-    public static final RecorderOptions DEFAULTS = new RecorderOptions(Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ofMinutes(5), Duration.ofMinutes(1), Duration.ofHours(1), Duration.ofSeconds(1), Duration.ofSeconds(4), 30_000, (int) Math.min(64 << 20, MemoryShare.TOTAL / 4), InstantSource.system());
+    public static final RecorderOptions DEFAULTS = new RecorderOptions(
+            Duration.ofSeconds(1),
+            Duration.ofSeconds(5),
+            Duration.ofMinutes(5),
+            Duration.ofMinutes(1),
+            Duration.ofHours(1),
+            Duration.ofSeconds(1),
+            Duration.ofSeconds(4),
+            30_000,
+            (int) Math.min(64 << 20, MemoryShare.TOTAL / 4),
+            InstantSource.system());
 }

@@ -1,23 +1,28 @@
 package dev.rekindle.backup.recorder;
 
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
-import java.util.concurrent.CountDownLatch;
-import java.time.Duration;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 
 /** What the threads of one continuous backup share: its problems, and a signal that something has changed. */
 final class RecorderState {
     private static final int MAX_MESSAGE_LENGTH = 800;
 
     /** The source of a problem, most important first. */
-    enum Part { THREAD, STORE, WATCH, RETENTION }
+    enum Part {
+        THREAD,
+        STORE,
+        WATCH,
+        RETENTION
+    }
 
     /** Another recorder has written to the log. */
     volatile boolean fenced;

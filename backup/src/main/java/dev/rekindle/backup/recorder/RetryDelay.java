@@ -1,6 +1,7 @@
 package dev.rekindle.backup.recorder;
 
 import java.time.Duration;
+
 /** A delay that doubles while a fault lasts. Not thread-safe. */
 final class RetryDelay {
     private final Duration unit;

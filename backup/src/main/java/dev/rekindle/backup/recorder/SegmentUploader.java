@@ -1,14 +1,14 @@
 package dev.rekindle.backup.recorder;
 
-import java.time.Duration;
-import java.io.IOException;
-import java.util.List;
-import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.backup.log.SegmentFile;
 import dev.rekindle.backup.log.SegmentId;
 import dev.rekindle.backup.log.TimeMark;
 import dev.rekindle.backup.recorder.ContinuousBackup.Config;
 import dev.rekindle.backup.recorder.RecorderState.Part;
+import dev.rekindle.objectstore.ObjectStoreException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -21,7 +21,8 @@ final class SegmentUploader {
     private final LogMaintenance maintenance;
     private final Queue<SegmentFile> queue = new ConcurrentLinkedQueue<>();
 
-    SegmentUploader(Config config, RecorderState state, MemoryShare memory, LogSummary summary, LogMaintenance maintenance) {
+    SegmentUploader(
+            Config config, RecorderState state, MemoryShare memory, LogSummary summary, LogMaintenance maintenance) {
         this.config = config;
         this.state = state;
         this.memory = memory;

@@ -1,25 +1,25 @@
 package dev.rekindle.backup.recorder;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.LinkedHashSet;
-import java.util.List;
+import dev.rekindle.backup.etcd.EtcdWatch.Row;
+import dev.rekindle.backup.log.Change;
 import dev.rekindle.backup.log.LoggedRevision;
-import java.util.Map;
-import java.util.Optional;
 import dev.rekindle.backup.log.SegmentFile;
 import dev.rekindle.backup.log.SegmentHeader;
-import java.util.Set;
 import dev.rekindle.backup.log.StoredSegment;
 import dev.rekindle.backup.log.TimeMark;
-import java.util.TreeSet;
 import dev.rekindle.backup.recorder.ContinuousBackup.Config;
-import dev.rekindle.backup.log.Change;
-import dev.rekindle.backup.etcd.EtcdWatch.Row;
 import dev.rekindle.snapshot.HashKv;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** The end of a timeline: what is not in a segment yet. The watch adds changes, and one other thread seals them. */
 final class Timeline {
@@ -67,7 +67,18 @@ final class Timeline {
     /** Returns the header of an empty segment that follows a sealed one. */
     static SegmentHeader after(StoredSegment sealed) {
         SegmentHeader last = sealed.header();
-        return new SegmentHeader(last.id().next(), Optional.of(sealed.sha256()), Optional.empty(), last.clusterId(), last.raftIndex(), last.lastRevision(), last.lastRevision(), List.of(last.marks().getLast()), List.of(), List.of(), last.lastChanges());
+        return new SegmentHeader(
+                last.id().next(),
+                Optional.of(sealed.sha256()),
+                Optional.empty(),
+                last.clusterId(),
+                last.raftIndex(),
+                last.lastRevision(),
+                last.lastRevision(),
+                List.of(last.marks().getLast()),
+                List.of(),
+                List.of(),
+                last.lastChanges());
     }
 
     synchronized SegmentHeader next() {
@@ -96,7 +107,8 @@ final class Timeline {
 
     private void remember(List<Change> last) throws IOException {
         fingerprints = Fingerprints.of(last, true);
-        next = next.withLastChanges(config.encoding().recipients().isEmpty() ? fingerprints : Fingerprints.of(last, false));
+        next = next.withLastChanges(
+                config.encoding().recipients().isEmpty() ? fingerprints : Fingerprints.of(last, false));
     }
 
     /** Adds whole revisions. Returns false if there is no memory for them. */
@@ -159,12 +171,16 @@ final class Timeline {
 
     /** Returns whether a segment would say more than that time has passed. */
     synchronized boolean hasChanges() {
-        return !rows.isEmpty() || !checkpoints.isEmpty() || lastMark().revision() > next.marks().getLast().revision();
+        return !rows.isEmpty()
+                || !checkpoints.isEmpty()
+                || lastMark().revision() > next.marks().getLast().revision();
     }
 
     /** Returns whether a segment would add anything. */
     synchronized boolean canSeal() {
-        return next.previous().isEmpty() || !rows.isEmpty() || (!marks.isEmpty() && marks.getFirst().revision() <= revision());
+        return next.previous().isEmpty()
+                || !rows.isEmpty()
+                || (!marks.isEmpty() && marks.getFirst().revision() <= revision());
     }
 
     /** Seals one segment, which ends at this revision or at its size limit. */
@@ -205,9 +221,15 @@ final class Timeline {
             remember(revisions.getLast().changes());
         }
         long end = last;
-        SegmentHeader header = next.withLastRevision(end).withMarks(taken)
-                .withCheckpoints(checkpoints.stream().filter(hash -> hash.revision() <= end).toList())
-                .withLeases(leases.stream().filter(id -> id != 0).map(id -> new SegmentHeader.LeaseTime(id, leaseSeconds.getOrDefault(id, 0L))).toList());
+        SegmentHeader header = next.withLastRevision(end)
+                .withMarks(taken)
+                .withCheckpoints(checkpoints.stream()
+                        .filter(hash -> hash.revision() <= end)
+                        .toList())
+                .withLeases(leases.stream()
+                        .filter(id -> id != 0)
+                        .map(id -> new SegmentHeader.LeaseTime(id, leaseSeconds.getOrDefault(id, 0L)))
+                        .toList());
         checkpoints.removeAll(header.checkpoints());
         leaseSeconds.keySet().retainAll(rows.stream().map(Row::lease).collect(Collectors.toSet()));
         // The watch goes on while the segment is encoded.

@@ -1,20 +1,20 @@
 package dev.rekindle.backup.recorder;
 
-import java.time.Duration;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.etcd.EtcdWatch;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
+import dev.rekindle.backup.etcd.EtcdWatch.Row;
 import dev.rekindle.backup.log.RestoreWindow;
 import dev.rekindle.backup.log.TimeMark;
 import dev.rekindle.backup.recorder.RecorderState.Part;
 import dev.rekindle.backup.recorder.Timeline.EndedException;
-import dev.rekindle.backup.etcd.EtcdWatch.Row;
 import dev.rekindle.snapshot.HashKv;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Continues a timeline over one watch of one member, until either ends. */
 final class WatchSession implements EtcdWatch.Listener {
@@ -53,7 +53,12 @@ final class WatchSession implements EtcdWatch.Listener {
     private Countdown watchDue = Countdown.of(WATCH_TIMEOUT);
     private long awaitedRevision;
 
-    WatchSession(RecorderOptions options, RecorderState state, SegmentUploader uploader, EtcdConnection etcd, Timeline timeline) {
+    WatchSession(
+            RecorderOptions options,
+            RecorderState state,
+            SegmentUploader uploader,
+            EtcdConnection etcd,
+            Timeline timeline) {
         this.options = options;
         this.state = state;
         this.uploader = uploader;
@@ -69,18 +74,21 @@ final class WatchSession implements EtcdWatch.Listener {
         // The start of a new timeline may be the very revision that was too large.
         boolean skipStart = timeline.next().cause().equals(Optional.of(OVERSIZED));
         boolean repeats = start > 1 && !compactedAtStart && !skipStart;
-        Thread checkpoints = Thread.ofVirtual().unstarted(new CheckpointPoller(options, state, etcd, this::addCheckpoint));
+        Thread checkpoints =
+                Thread.ofVirtual().unstarted(new CheckpointPoller(options, state, etcd, this::addCheckpoint));
         try (var _ = etcd.watch(skipStart ? start + 1 : start, options.maxMessageBytes(), this)) {
             boolean mustRepeat = repeats && !timeline.next().lastChanges().isEmpty();
             if (!state.await(WATCH_TIMEOUT, () -> failure != null || (mustRepeat ? recognized : created))) {
                 throw stalled();
             }
-            state.await(repeats ? options.callTimeout() : options.markInterval(), () -> failure != null || recognized || start == 1);
+            state.await(
+                    repeats ? options.callTimeout() : options.markInterval(),
+                    () -> failure != null || recognized || start == 1);
             if (!recognized) {
                 requireWatch();
             }
             state.timeline = timeline.next().id().timeline();
-state.watching = true;
+            state.watching = true;
             checkpoints.start();
             record();
         } finally {
@@ -101,14 +109,18 @@ state.watching = true;
             long upTo = timeline.revision();
             readLeases();
             if (isSealDue()) {
-                timeline.addRaftIndex(etcd.maintenance().status(options.callTimeout()).raftIndex());
+                timeline.addRaftIndex(
+                        etcd.maintenance().status(options.callTimeout()).raftIndex());
                 seal(upTo);
             }
             state.await(markDue.left(), () -> failure != null || state.closing || timeline.isUrgent());
         }
         if (!state.fenced) {
             mark();
-            state.await(options.callTimeout(), () -> failure != null || timeline.revision() >= timeline.lastMark().revision());
+            state.await(
+                    options.callTimeout(),
+                    () -> failure != null
+                            || timeline.revision() >= timeline.lastMark().revision());
         }
     }
 
@@ -156,7 +168,10 @@ state.watching = true;
             throw new EndedException("the recorder's clock was set back");
         }
         if (sent.isBefore(last.answered()) || answered.isBefore(sent)) {
-            state.report(Part.WATCH, "the clock was set back; changes are recorded without times until " + RestoreWindow.roundUp(last.answered()));
+            state.report(
+                    Part.WATCH,
+                    "the clock was set back; changes are recorded without times until "
+                            + RestoreWindow.roundUp(last.answered()));
             return;
         }
         var mark = new TimeMark(sent, answered, revision, 0, 0);
@@ -178,7 +193,8 @@ state.watching = true;
 
     /** A slow store gets fewer and larger segments. */
     private boolean isSealDue() {
-        boolean due = idleDue.isOver() || (sealDue.isOver() && timeline.hasChanges())
+        boolean due = idleDue.isOver()
+                || (sealDue.isOver() && timeline.hasChanges())
                 || timeline.next().marks().getLast().sent().isBefore(state.flushUntil);
         return timeline.isFull() || (due && uploader.isIdle() && timeline.canSeal());
     }
@@ -189,7 +205,8 @@ state.watching = true;
         if (sealed < catchUpEnd && etcd.kv().isCompacted(sealed, options.callTimeout())) {
             throw new EndedException(COMPACTED);
         }
-        sealDue = Countdown.of(options.sealInterval().minus(options.markInterval().dividedBy(2)));
+        sealDue =
+                Countdown.of(options.sealInterval().minus(options.markInterval().dividedBy(2)));
         idleDue = Countdown.of(options.idleInterval());
         try {
             do {
@@ -225,12 +242,16 @@ state.watching = true;
         created = true;
         try {
             if (failure == null && !rows.isEmpty()) {
-                List<Row> repeated = rows.stream().takeWhile(row -> starting && row.revision() == start).toList();
+                List<Row> repeated = rows.stream()
+                        .takeWhile(row -> starting && row.revision() == start)
+                        .toList();
                 if (starting && !timeline.recognize(repeated, compactedAtStart)) {
                     throw new EndedException("etcd was restored: it has other changes at revision " + start);
                 }
                 if (!timeline.addRows(rows.subList(repeated.size(), rows.size()))) {
-                    throw timeline.hasChanges() || !uploader.isIdle() || !starting ? new QueueFullException() : new EndedException(OVERSIZED);
+                    throw timeline.hasChanges() || !uploader.isIdle() || !starting
+                            ? new QueueFullException()
+                            : new EndedException(OVERSIZED);
                 }
                 recognized = true;
             }

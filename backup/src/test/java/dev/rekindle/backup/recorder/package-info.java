@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.backup.recorder;
+
+import org.jspecify.annotations.NullMarked;
