@@ -249,6 +249,8 @@ record RetentionDecisions(
             return namespace.equals(restore.getMetadata().getNamespace())
                     || (source.latest() != null
                             && namespace.equals(source.latest().namespace()))
+                    || (source.pointInTime() != null
+                            && namespace.equals(source.pointInTime().namespace()))
                     || (source.object() != null && source.object().key().startsWith(namespace + "/"));
         }
 
