@@ -18,6 +18,9 @@ final class MinuteCounts {
     /** Seconds belong to one burst until the changes stop, or grow by this factor. */
     private static final int BURST_FACTOR = 4;
 
+    /** A mass deletion must stand out although it is no larger than a few seconds of ordinary writes. */
+    private static final int DELETION_WEIGHT = 20;
+
     private record Counted(Minute minute, long peak) {}
 
     private final NavigableMap<Instant, Counted> minutes = new TreeMap<>();
@@ -31,7 +34,7 @@ final class MinuteCounts {
             TimeMark mark = marks.get(i);
             Instant time = mark.answered().truncatedTo(ChronoUnit.MINUTES);
             // A burst rarely starts on the second, so it can rise twice in a row.
-            boolean rises = mark.changes() > BURST_FACTOR * before.changes();
+            boolean rises = weight(mark) > BURST_FACTOR * weight(before);
             if ((rises && !rising)
                     || burstStart.isBefore(time.minusSeconds(60))
                     || burstStart.isAfter(mark.answered())) {
@@ -42,7 +45,7 @@ final class MinuteCounts {
             if (mark.changes() > 0) {
                 minutes.merge(
                         time,
-                        new Counted(new Minute(time, mark.changes(), mark.deletions(), burstStart), mark.changes()),
+                        new Counted(new Minute(time, mark.changes(), mark.deletions(), burstStart), weight(mark)),
                         MinuteCounts::sum);
             }
             if (minutes.size() > LATEST + BUSIEST) {
@@ -53,6 +56,10 @@ final class MinuteCounts {
                         .ifPresent(quietest -> minutes.remove(quietest.time()));
             }
         }
+    }
+
+    private static long weight(TimeMark mark) {
+        return mark.changes() + DELETION_WEIGHT * mark.deletions();
     }
 
     private static Counted sum(Counted one, Counted other) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.backup.log.RestoreWindow;
 import dev.rekindle.backup.log.TimeMark;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +19,15 @@ class MinuteCountsTest {
                 .toList());
         assertThat(counts.within(RestoreWindow.EMPTY))
                 .containsExactly(new LogStatus.Minute(Instant.EPOCH, 5108, 0, Instant.ofEpochSecond(4)));
+    }
+
+    @Test
+    void findsAMassDeletionAmongManyWrites() {
+        var counts = new MinuteCounts();
+        Instant time = Instant.ofEpochMilli(3900);
+        counts.add(List.of(mark(0, 0), mark(1, 300), mark(2, 300), new TimeMark(time, time, 3, 900, 600)));
+
+        assertThat(counts.within(RestoreWindow.EMPTY).getFirst().before()).isEqualTo(Instant.ofEpochSecond(3));
     }
 
     @Test
