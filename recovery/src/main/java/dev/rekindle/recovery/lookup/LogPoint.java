@@ -68,8 +68,10 @@ public record LogPoint(ChangeLog log, ReplayPlan plan) implements Replay {
 
     /** The log of a member that left long ago must not pass for the newest data. */
     private void requireNoNewerElsewhere(List<CatalogueEntry> entries) throws LogException {
-        List<CatalogueEntry> elsewhere = entries.stream().filter(entry -> !entry.directory().equals(log.directory().value())).toList();
-for (BackupSummary backup : CatalogueEntry.summarize(elsewhere)) {
+        List<CatalogueEntry> elsewhere = entries.stream()
+                .filter(entry -> !entry.directory().equals(log.directory().value()))
+                .toList();
+        for (BackupSummary backup : CatalogueEntry.summarize(elsewhere)) {
             if (backup.started().isAfter(plan.time()) && backup.revision() != plan.revision()) {
                 throw new LogException(
                         LogException.Reason.NOT_RESTORABLE,
