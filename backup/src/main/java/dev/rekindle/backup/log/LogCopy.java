@@ -17,6 +17,7 @@ public final class LogCopy {
     private final ChangeLog target;
     private final Optional<ManifestSigner> signer;
     private final Optional<ObjectEncoding> encoding;
+    private boolean onlyEncrypted;
 
     /**
      * What a call copied.
@@ -38,6 +39,11 @@ public final class LogCopy {
         this.target = target;
         this.signer = signer;
         this.encoding = encoding;
+    }
+
+    /** Leaves out and reports plain changes. A source may have begun or ceased to encrypt at any segment. */
+    public void requireEncrypted() {
+        onlyEncrypted = true;
     }
 
     /** Lists both logs and copies the difference, except what the target's retention has deleted. */
@@ -76,6 +82,13 @@ public final class LogCopy {
                         SegmentFile copy = encoding.isPresent()
                                 ? encodedAnew(file, encoding.get())
                                 : signer.map(file::signedBy).orElse(file);
+                        SegmentHeader header = copy.stored().header();
+                        if (onlyEncrypted && !copy.isEncrypted() && header.lastRevision() > header.afterRevision()) {
+                            problems.add(
+                                    "segment " + header.id().path()
+                                            + " is not encrypted, so it is not copied; the copy has a gap until the next full backup");
+                            continue;
+                        }
                         target.append(copy);
                         bytes += copy.bytes().size();
                     } catch (LogException e) {

@@ -40,7 +40,7 @@ public final class SegmentReader implements AutoCloseable {
     }
 
     /** Returns the next segment, checked but not decoded. */
-    public SegmentFile nextFile() throws IOException {
+    SegmentFile nextFile() throws IOException {
         while (position + ahead.size() < segments.size() && ahead.size() < MAX_AHEAD && aheadBytes < MAX_AHEAD_BYTES) {
             ListedSegment segment = segments.get(position + ahead.size());
             aheadBytes += segment.object().size();

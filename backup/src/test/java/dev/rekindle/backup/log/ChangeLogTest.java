@@ -121,6 +121,21 @@ class ChangeLogTest {
                 .hasMessageContaining("has no signature");
     }
 
+    @Test
+    void copiesOnlyEmptyPlainSegmentsIfEncryptionIsRequired() throws IOException {
+        written.timeline(0, 100, 1);
+        SegmentHeader last = written.log.header(written.log.list().getFirst()).header();
+        SegmentHeader empty =
+                last.withId(SegmentId.first(last.end(), Optional.empty())).withAfterRevision(last.lastRevision());
+        written.log.append(SegmentFile.seal(empty, List.of(), ObjectEncoding.PLAIN, Optional.empty()));
+        var copy = new WrittenLog(directory.resolve("copy"));
+        var copier = new LogCopy(written.log, copy.log, Optional.empty(), Optional.empty());
+        copier.requireEncrypted();
+
+        assertThat(copier.all().problems()).singleElement().asString().contains("not encrypted");
+        assertThat(copy.log.list()).extracting(ListedSegment::id).containsExactly(empty.id());
+    }
+
     private static List<LoggedRevision> readAll(ChangeLog log) throws IOException {
         var revisions = new ArrayList<LoggedRevision>();
         try (SegmentReader reader = log.read(log.list())) {

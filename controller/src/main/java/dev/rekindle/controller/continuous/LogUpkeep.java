@@ -9,7 +9,6 @@ import dev.rekindle.backup.log.LogIndex;
 import dev.rekindle.backup.log.LogRetention;
 import dev.rekindle.backup.log.RestoreWindow;
 import dev.rekindle.backup.log.SegmentId;
-import dev.rekindle.backup.log.SegmentReader;
 import dev.rekindle.controller.continuous.RecordingServices.Directory;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.status.ProblemException;
@@ -82,17 +81,6 @@ final class LogUpkeep implements AutoCloseable {
     public void close() {
         targets.values().forEach(target -> target.thread.ifPresent(Thread::interrupt));
         targets.clear();
-    }
-
-    /** Segments are copied as they are, and a destination may have begun to encrypt within the window. */
-    private static void requireEncryptedStart(ChangeLog log) throws ProblemException, IOException {
-        try (SegmentReader oldest = log.read(log.list().stream().limit(1).toList())) {
-            if (oldest.hasNext() && !oldest.nextFile().isEncrypted()) {
-                throw new ProblemException(
-                        Reason.BAD_REQUEST,
-                        "it requires encryption, but the oldest changes are not encrypted; copying starts once they have left the window");
-            }
-        }
     }
 
     private final class Target {
@@ -174,10 +162,10 @@ final class LogUpkeep implements AutoCloseable {
             try (var from = services.stores().borrow(source.destination(), source.namespace())) {
                 to.requireFitForCopy(
                         from.open, from.open.encoding().recipients().isPresent());
-                if (copied.isEmpty() && to.encoding().recipients().isPresent()) {
-                    requireEncryptedStart(source.log(from.open));
-                }
                 var copy = new LogCopy(source.log(from.open), directory.log(to), to.signer(), Optional.empty());
+                if (to.encoding().recipients().isPresent()) {
+                    copy.requireEncrypted();
+                }
                 LogCopy.Result result = copied.isPresent() ? copy.after(copied.get()) : copy.all();
                 copied = result.last();
                 if (!result.problems().isEmpty()) {
