@@ -17,7 +17,7 @@ import java.util.List;
 public record ChangeHistory(LogIndex index, Instant since, Instant until) {
     /** Receives revisions. */
     public interface Visitor {
-        /** @param before the last recorded time before the revision; a restore to it lacks the revision */
+        /** Receives a change. {@code before} is the last recorded time before the revision; a restore to it lacks the revision. */
         void visit(String timeline, Instant before, LoggedRevision revision) throws IOException;
     }
 
