@@ -115,7 +115,7 @@ public record RestoreSource(
             @Pattern(Formats.SHA_256) @Size(min = 64, max = 64) @Nullable String sha256,
 
             @JsonPropertyDescription(
-                    "Whether the object needs a manifest. Use Optional for snapshots from other tools; gzip, zlib and single-file zip are unpacked.")
+                    "Whether the object needs a manifest. Use Optional for snapshots from other tools; gzip, zlib, LZW and single-file zip are unpacked.")
             @Default("Required")
             ManifestNeed manifest,
 

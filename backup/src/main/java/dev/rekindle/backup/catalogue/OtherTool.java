@@ -10,7 +10,7 @@ public enum OtherTool {
     /** {@code etcd-snapshot-NODE-UNIXTIME} and {@code on-demand-NODE-UNIXTIME}, plain or as {@code .zip}. */
     K3S("k3s or RKE2", "(etcd-snapshot|on-demand)-.*-[0-9]{9,11}(\\.zip)?"),
     /** {@code Full-FIRST-LAST-UNIXTIME} and the events after it, {@code Incr-…}. */
-    ETCD_DRUID("etcd-druid", "(Full|Incr)-[0-9]{8,}-[0-9]{8,}-[0-9]{9,11}(\\.(gz|zlib|lzw))?(\\.final)?"),
+    ETCD_DRUID("etcd-druid", "(Full|Incr)-[0-9]{8,}-[0-9]{8,}-[0-9]{9,11}(\\.(gz|zlib|lzw|Z))?(\\.final)?"),
     /** {@code snapshot_2026-05-01_020000.db}. */
     OPENSHIFT("OpenShift", "snapshot_[0-9]{4}-[0-9]{2}-[0-9]{2}_[0-9]{6}\\.db"),
     /** {@code CLUSTER-CONFIG-2006-01-02t15-04-05.db.gz}, formerly {@code CLUSTER-CONFIG-2006-01-02T15:04:05}. */

@@ -10,6 +10,7 @@ import dev.rekindle.backup.encoding.Sha256;
 import dev.rekindle.backup.log.Change;
 import dev.rekindle.backup.log.LogException;
 import dev.rekindle.backup.log.LoggedRevision;
+import dev.rekindle.bbolt.internal.LzwInputStream;
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;

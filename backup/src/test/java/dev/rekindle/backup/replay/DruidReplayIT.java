@@ -10,6 +10,7 @@ import dev.rekindle.backup.encoding.Sha256;
 import dev.rekindle.backup.log.Change;
 import dev.rekindle.backup.log.LoggedRevision;
 import dev.rekindle.backup.log.RestorePoint;
+import dev.rekindle.bbolt.internal.LzwInputStream;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.snapshot.KeyValue;

@@ -1,4 +1,4 @@
-/** Encodes pages in memory, for Rekindle's own writers. Not part of the library's API. */
+/** Encodes pages and decodes LZW, for Rekindle's other modules. Not part of the library's API. */
 @NullMarked
 package dev.rekindle.bbolt.internal;
 

@@ -2,6 +2,7 @@ package dev.rekindle.snapshot.packed;
 
 import dev.rekindle.bbolt.MetaPages;
 import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.bbolt.internal.LzwInputStream;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
@@ -9,8 +10,10 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PushbackInputStream;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.InflaterInputStream;
@@ -28,7 +31,10 @@ public final class UnpackedStream extends InputStream {
     /** How much longer than its pages a member's db may be, because etcd grows the file in advance. */
     private static final long SPARE = 64L << 20;
 
-    private final FileKind kind;
+    /** How every bbolt file starts: the header of page 0, and the magic number. */
+    private static final byte[] BBOLT_START = HexFormat.of().parseHex("00000000000000000400000000000000edda0ced");
+
+    private final String what;
     private final InputStream packed;
     private final InputStream unpacked;
     private final byte[] one = new byte[1];
@@ -37,10 +43,37 @@ public final class UnpackedStream extends InputStream {
     private long bytesRead;
     private boolean ended;
 
-    private UnpackedStream(FileKind kind, InputStream packed, InputStream unpacked) {
-        this.kind = kind;
+    private UnpackedStream(String what, InputStream packed, InputStream unpacked) {
+        this.what = what;
         this.packed = packed;
         this.unpacked = unpacked;
+    }
+
+    /** Returns whether a file with these first {@link FileKind#BYTES} bytes can be unpacked. */
+    public static boolean canUnpack(byte[] start) {
+        return FileKind.of(start).map(FileKind::isUnpacked).orElseGet(() -> isLzw(start));
+    }
+
+    /** The LZW of etcd-druid has no header, so only its content shows it. */
+    private static boolean isLzw(byte[] start) {
+        try (var content = new LzwInputStream(new ByteArrayInputStream(start))) {
+            return Arrays.equals(content.readNBytes(BBOLT_START.length), BBOLT_START);
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Like {@link #open(InputStream, FileKind)}, for any stream that {@link #canUnpack} accepts. */
+    public static UnpackedStream open(InputStream packed) throws IOException {
+        var whole = new PushbackInputStream(packed, FileKind.BYTES);
+        byte[] start = whole.readNBytes(FileKind.BYTES);
+        whole.unread(start);
+        Optional<FileKind> kind = FileKind.of(start);
+        if (kind.isPresent()) {
+            return open(whole, kind.get());
+        }
+        var buffered = new BufferedInputStream(whole, BUFFER_BYTES);
+        return start("packed with LZW", buffered, new LzwInputStream(buffered));
     }
 
     /**
@@ -62,11 +95,19 @@ public final class UnpackedStream extends InputStream {
                 case ZIP -> new ZipInputStream(whole);
                 default -> new GZIPInputStream(whole, BUFFER_BYTES);
             };
-            var stream = new UnpackedStream(kind, whole, unpacked);
+            return start(kind.what(), whole, unpacked);
+        } catch (ZipException | EOFException e) {
+            throw damaged(kind.what(), e);
+        }
+    }
+
+    private static UnpackedStream start(String what, InputStream packed, InputStream unpacked) throws IOException {
+        try {
+            var stream = new UnpackedStream(what, packed, unpacked);
             stream.readHead();
             return stream;
         } catch (ZipException | EOFException e) {
-            throw damaged(kind, e);
+            throw damaged(what, e);
         }
     }
 
@@ -78,7 +119,7 @@ public final class UnpackedStream extends InputStream {
         Optional<FileKind> inner = FileKind.of(Arrays.copyOf(first, Math.min(first.length, FileKind.BYTES)));
         if (inner.isPresent()) {
             throw new PackedFileException(
-                    "is " + kind.what() + ", and its content is " + inner.get().what() + "; "
+                    "is " + what + ", and its content is " + inner.get().what() + "; "
                             + inner.get().advice(),
                     "an etcd snapshot",
                     inner.get().toString());
@@ -132,7 +173,7 @@ public final class UnpackedStream extends InputStream {
             }
             return count;
         } catch (ZipException | EOFException e) {
-            throw damaged(kind, e);
+            throw damaged(what, e);
         }
     }
 
@@ -151,10 +192,10 @@ public final class UnpackedStream extends InputStream {
         long _ = packed.transferTo(OutputStream.nullOutputStream());
     }
 
-    private static PackedFileException damaged(FileKind kind, IOException e) {
+    private static PackedFileException damaged(String what, IOException e) {
         String why = e instanceof EOFException ? "it ends too early" : String.valueOf(e.getMessage());
         return new PackedFileException(
-                "is " + kind.what() + ", and cannot be unpacked: " + why + "; it is damaged or incomplete", e);
+                "is " + what + ", and cannot be unpacked: " + why + "; it is damaged or incomplete", e);
     }
 
     @Override

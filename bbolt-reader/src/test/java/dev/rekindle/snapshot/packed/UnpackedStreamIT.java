@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Lzw;
 import dev.rekindle.testing.SnapshotShape;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -14,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.Optional;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
@@ -39,7 +39,7 @@ class UnpackedStreamIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"gzip", "gzip in members", "zlib", "zip"})
+    @ValueSource(strings = {"gzip", "gzip in members", "zlib", "lzw", "zip"})
     void unpacksSnapshot(String packing) throws IOException {
         assertThat(unpack(pack(packing, snapshot))).isEqualTo(snapshot);
     }
@@ -61,7 +61,7 @@ class UnpackedStreamIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"gzip", "zlib", "zip"})
+    @ValueSource(strings = {"gzip", "zlib", "lzw", "zip"})
     void rejectsTruncatedFile(String packing) throws IOException {
         byte[] packed = pack(packing, snapshot);
 
@@ -121,6 +121,8 @@ class UnpackedStreamIT {
         for (SnapshotShape shape : SnapshotShape.values()) {
             byte[] bytes = Files.readAllBytes(shape.of(EtcdVersion.V3_6).file());
             assertThat(FileKind.of(Arrays.copyOf(bytes, FileKind.BYTES))).isEmpty();
+            assertThat(UnpackedStream.canUnpack(Arrays.copyOf(bytes, FileKind.BYTES)))
+                    .isFalse();
         }
         assertThat(FileKind.of(new byte[0])).isEmpty();
     }
@@ -132,13 +134,17 @@ class UnpackedStreamIT {
     }
 
     private static byte[] unpack(byte[] packed) throws IOException {
-        Optional<FileKind> kind = FileKind.of(Arrays.copyOf(packed, FileKind.BYTES));
-        try (UnpackedStream stream = UnpackedStream.open(new ByteArrayInputStream(packed), kind.orElseThrow())) {
+        assertThat(UnpackedStream.canUnpack(Arrays.copyOf(packed, FileKind.BYTES)))
+                .isTrue();
+        try (UnpackedStream stream = UnpackedStream.open(new ByteArrayInputStream(packed))) {
             return stream.readAllBytes();
         }
     }
 
     private static byte[] pack(String packing, byte[] content) throws IOException {
+        if (packing.equals("lzw")) {
+            return Lzw.pack(content);
+        }
         if (packing.equals("zip")) {
             return zip(content, "etcd-snapshot-node-1");
         }

@@ -38,6 +38,7 @@ import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.recovery.lookup.Replay;
 import dev.rekindle.recovery.lookup.TicketSource;
 import dev.rekindle.snapshot.packed.FileKind;
+import dev.rekindle.snapshot.packed.UnpackedStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -238,7 +239,8 @@ public final class DrillCommand implements Subcommand {
             return false;
         }
         try (InputStream bytes = Files.newInputStream(file)) {
-            return FileKind.of(bytes.readNBytes(FileKind.BYTES)).isPresent();
+            byte[] start = bytes.readNBytes(FileKind.BYTES);
+            return FileKind.of(start).isPresent() || UnpackedStream.canUnpack(start);
         }
     }
 

@@ -13,6 +13,7 @@ import dev.rekindle.recovery.failure.ErrorReports;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.TrailerPolicy;
 import dev.rekindle.snapshot.packed.FileKind;
+import dev.rekindle.snapshot.packed.UnpackedStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystemException;
@@ -65,20 +66,22 @@ final class LocalSnapshot {
 
     /** Rejects compressed files, because these commands need random access to pages. */
     private static void requireUnpacked(Path path) throws CommandFailedException {
-        Optional<FileKind> kind;
+        byte[] start;
         try (InputStream file = Files.newInputStream(path)) {
-            kind = FileKind.of(file.readNBytes(FileKind.BYTES));
+            start = file.readNBytes(FileKind.BYTES);
         } catch (IOException e) {
             throw ErrorReports.ofFile(path.toString(), e).asException();
         }
-        if (kind.isPresent()) {
+        Optional<FileKind> kind = FileKind.of(start);
+        if (kind.isPresent() || UnpackedStream.canUnpack(start)) {
             throw new ErrorReport(
                             ExitCode.SNAPSHOT,
                             Reason.SNAPSHOT_CORRUPT.toString(),
-                            path + ": is " + kind.get().what(),
+                            path + ": is " + kind.map(FileKind::what).orElse("packed with LZW"),
                             "an etcd snapshot",
-                            kind.get().toString(),
-                            kind.get().advice())
+                            kind.map(FileKind::toString).orElse("lzw"),
+                            kind.map(FileKind::advice)
+                                    .orElse("unpack it first, with rekindle snapshot build --replay-increments"))
                     .asException();
         }
     }

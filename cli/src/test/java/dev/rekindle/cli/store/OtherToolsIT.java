@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.cli.CommandLineRun;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Lzw;
 import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -63,6 +64,7 @@ class OtherToolsIT {
         "Full-00000000-00000051-1796000000, etcd-druid, plain",
         "Full-00000000-00000051-1796000000.gz, etcd-druid, gzip",
         "Full-00000000-00000051-1796000000.zlib.final, etcd-druid, zlib",
+        "Full-00000000-00000051-1796000000.Z, etcd-druid, lzw",
         "snapshot_2026-05-01_020000.db, OpenShift, plain",
         "prod-hourly-2026-05-01t02-00-00.db.gz, KKP, gzip",
         "prod-2026.snap, talos-backup, plain",
@@ -116,8 +118,8 @@ class OtherToolsIT {
 
     @Test
     void replaysDruidDeltas() throws Exception {
-        Path full = place.resolve("Full-00000000-00000051-1796000000.gz");
-        pack("gzip", full);
+        Path full = place.resolve("Full-00000000-00000051-1796000000.Z");
+        pack("lzw", full);
         byte[] events = """
                 [{"time":"2026-11-30T00:55:00Z","etcdEvent":{"kv":{"key":"bmV3","value":"eA==","create_revision":52,"mod_revision":52,"version":1}}}]""".getBytes(StandardCharsets.UTF_8);
         Path delta = Files.write(place.resolve("Incr-00000052-00000052-1796000300"), events);
@@ -175,6 +177,7 @@ class OtherToolsIT {
     private void pack(String packing, Path target) throws IOException {
         switch (packing) {
             case "plain" -> Files.copy(snapshot, target);
+            case "lzw" -> Files.write(target, Lzw.pack(Files.readAllBytes(snapshot)));
             case "zip" -> {
                 try (var zip = new ZipOutputStream(Files.newOutputStream(target))) {
                     zip.putNextEntry(new ZipEntry("etcd-snapshot-node-1"));

@@ -6,6 +6,7 @@ import dev.rekindle.localize.failure.SnapshotRefusedException;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.SnapshotStream;
 import dev.rekindle.snapshot.packed.FileKind;
+import dev.rekindle.snapshot.packed.UnpackedStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.OptionalLong;
 
 /**
  * A snapshot that another tool may have compressed. There is no manifest, so the format is detected from the first
- * bytes. gzip, zlib and zip are unpacked while streaming. Other formats are rejected with the command that unpacks
+ * bytes. gzip, zlib, LZW and zip are unpacked while streaming. Other formats are rejected with the command that unpacks
  * them. A plain snapshot passes through.
  *
  * @param storedSha256 the digest of the stored bytes as 64 hexadecimal digits, if known
@@ -38,12 +39,19 @@ public record UnpackedSource(SnapshotSource stored, Optional<String> storedSha25
             }
             start.flip();
             var from = new ResumedStream(start, whole);
-            Optional<FileKind> kind = FileKind.of(bytes(start));
-            if (kind.isEmpty()) {
-                return from;
+            if (UnpackedStream.canUnpack(bytes(start))) {
+                return UnpackingStream.open(describe(), from);
             }
-            requireUnpacked(describe(), kind.get());
-            return UnpackingStream.open(describe(), kind.get(), from);
+            Optional<FileKind> kind = FileKind.of(bytes(start));
+            if (kind.isPresent()) {
+                throw new SnapshotRefusedException(
+                        Reason.SNAPSHOT_CORRUPT,
+                        describe() + ": is " + kind.get().what() + "; "
+                                + kind.get().advice(),
+                        "an etcd snapshot",
+                        kind.get().toString());
+            }
+            return from;
         } catch (RestoreException | IOException | InterruptedException | RuntimeException e) {
             object.close();
             throw e;
@@ -54,16 +62,6 @@ public record UnpackedSource(SnapshotSource stored, Optional<String> storedSha25
         var bytes = new byte[start.remaining()];
         start.get(start.position(), bytes);
         return bytes;
-    }
-
-    static void requireUnpacked(String name, FileKind kind) throws SnapshotRefusedException {
-        if (!kind.isUnpacked()) {
-            throw new SnapshotRefusedException(
-                    Reason.SNAPSHOT_CORRUPT,
-                    name + ": is " + kind.what() + "; " + kind.advice(),
-                    "an etcd snapshot",
-                    kind.toString());
-        }
     }
 
     @Override

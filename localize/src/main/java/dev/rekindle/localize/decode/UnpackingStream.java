@@ -4,7 +4,6 @@ import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.failure.SnapshotRefusedException;
 import dev.rekindle.localize.source.SnapshotStream;
-import dev.rekindle.snapshot.packed.FileKind;
 import dev.rekindle.snapshot.packed.PackedFileException;
 import dev.rekindle.snapshot.packed.UnpackedStream;
 import java.io.IOException;
@@ -26,10 +25,10 @@ final class UnpackingStream implements SnapshotStream {
         this.content = content;
     }
 
-    static SnapshotStream open(String name, FileKind kind, SnapshotStream object)
+    static SnapshotStream open(String name, SnapshotStream object)
             throws RestoreException, IOException, InterruptedException {
         try {
-            return new UnpackingStream(name, UnpackedStream.open(new SourceInputStream(object), kind));
+            return new UnpackingStream(name, UnpackedStream.open(new SourceInputStream(object)));
         } catch (IOException e) {
             throw translate(name, e);
         }

@@ -163,9 +163,8 @@ record BuiltSnapshots(EtcdRestore restore, OpenDestination open) {
             }
             try (InputStream head = Files.newInputStream(stored);
                     InputStream in = Files.newInputStream(stored)) {
-                Optional<FileKind> packed =
-                        FileKind.of(head.readNBytes(FileKind.BYTES)).filter(FileKind::isUnpacked);
-                Files.copy(packed.isPresent() ? UnpackedStream.open(in, packed.get()) : in, file);
+                boolean packed = UnpackedStream.canUnpack(head.readNBytes(FileKind.BYTES));
+                Files.copy(packed ? UnpackedStream.open(in) : in, file);
             }
         } finally {
             Files.deleteIfExists(stored);

@@ -18,6 +18,7 @@ import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.SnapshotReport.Authentication;
 import dev.rekindle.snapshot.packed.FileKind;
 import dev.rekindle.snapshot.packed.PackedFileException;
+import dev.rekindle.snapshot.packed.UnpackedStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -67,11 +68,9 @@ final class ForeignSnapshotReader {
             throws ProblemException, IOException {
         var object = new ObjectRanges(open.store(), version.key(), version.version(), version.size());
         try {
-            Optional<FileKind> packed =
-                    FileKind.of(object.read(0, FileKind.BYTES)).filter(FileKind::isUnpacked);
             return Optional.of(ForeignSnapshot.read(
-                    packed.isPresent()
-                            ? StoredSnapshotPages.openPacked(object, packed.get())
+                    UnpackedStream.canUnpack(object.read(0, FileKind.BYTES))
+                            ? StoredSnapshotPages.openPacked(object)
                             : StoredSnapshotPages.open(open, object, Optional.empty()),
                     version.withoutHash()));
         } catch (ReadLimit.ExceededException e) {

@@ -17,6 +17,7 @@ import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.snapshot.AuthUser;
 import dev.rekindle.snapshot.packed.FileKind;
+import dev.rekindle.snapshot.packed.UnpackedStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -65,10 +66,8 @@ final class SnapshotUsers {
                 new ObjectKey(object.key()),
                 new ObjectVersion(Objects.requireNonNull(object.version())),
                 object.size());
-        Optional<FileKind> packed = manifest.isPresent()
-                ? Optional.empty()
-                : FileKind.of(bytes.read(0, FileKind.BYTES)).filter(FileKind::isUnpacked);
-        boolean stream = packed.isPresent() || StoredSnapshotPages.isStream(manifest);
+        boolean packed = manifest.isEmpty() && UnpackedStream.canUnpack(bytes.read(0, FileKind.BYTES));
+        boolean stream = packed || StoredSnapshotPages.isStream(manifest);
         String namespace = restore.getMetadata().getNamespace();
         if (stream && !startStream(namespace)) {
             throw new ProblemException(
@@ -92,16 +91,10 @@ final class SnapshotUsers {
     }
 
     private static SnapshotUser read(
-            OpenDestination open,
-            ObjectRanges bytes,
-            Optional<FileKind> packed,
-            Optional<Manifest> manifest,
-            String user)
+            OpenDestination open, ObjectRanges bytes, boolean packed, Optional<Manifest> manifest, String user)
             throws ProblemException, IOException {
         try (BboltFile snapshot = BboltFile.open(
-                packed.isPresent()
-                        ? StoredSnapshotPages.openPacked(bytes, packed.get())
-                        : StoredSnapshotPages.open(open, bytes, manifest))) {
+                packed ? StoredSnapshotPages.openPacked(bytes) : StoredSnapshotPages.open(open, bytes, manifest))) {
             Optional<AuthUser> found = AuthUser.find(snapshot, user);
             return found.isPresent() ? new SnapshotUser.Known(found.get()) : new SnapshotUser.Missing();
         } catch (ReadLimit.ExceededException e) {

@@ -15,7 +15,6 @@ import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.snapshot.StreamedPages;
-import dev.rekindle.snapshot.packed.FileKind;
 import dev.rekindle.snapshot.packed.UnpackedStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -55,8 +54,8 @@ final class StoredSnapshotPages {
     }
 
     /** Opens a snapshot that another tool has compressed. Its length comes from its meta pages. */
-    static PositionalSource openPacked(ObjectRanges object, FileKind kind) throws IOException {
-        return new PackedSnapshot(object, kind, ReadLimit.within(STREAM_TIMEOUT, InstantSource.system()));
+    static PositionalSource openPacked(ObjectRanges object) throws IOException {
+        return new PackedSnapshot(object, ReadLimit.within(STREAM_TIMEOUT, InstantSource.system()));
     }
 
     /** One pass keeps all pages without keys. The revision takes one page with keys from each level of the tree, and so a further pass for each. */
@@ -65,15 +64,13 @@ final class StoredSnapshotPages {
         private static final int READ_AHEAD = 2 << 20;
 
         private final ObjectRanges object;
-        private final FileKind kind;
         private final ReadLimit limit;
         private final StreamedPages pages;
         private long windowStart;
         private byte[] window = new byte[0];
 
-        PackedSnapshot(ObjectRanges object, FileKind kind, ReadLimit limit) throws IOException {
+        PackedSnapshot(ObjectRanges object, ReadLimit limit) throws IOException {
             this.object = object;
-            this.kind = kind;
             this.limit = limit;
             long length;
             try (InputStream head = unpack()) {
@@ -88,7 +85,7 @@ final class StoredSnapshotPages {
             InputStream stored = limit.wrap(
                     Channels.newInputStream(object.store().read(object.key(), object.version(), ByteRange.ALL)));
             try {
-                return UnpackedStream.open(stored, kind);
+                return UnpackedStream.open(stored);
             } catch (IOException | RuntimeException e) {
                 stored.close();
                 throw e;

@@ -1,12 +1,13 @@
-package dev.rekindle.backup.replay;
+package dev.rekindle.bbolt.internal;
 
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.zip.ZipException;
 
 /** Decodes the output of Go's {@code compress/lzw}: GIF's codes of 9 to 12 bits, least significant bit first, without a header. */
-final class LzwInputStream extends InputStream {
+public final class LzwInputStream extends InputStream {
     private static final int CLEAR = 256;
     private static final int END = 257;
     private static final int MAX_CODES = 1 << 12;
@@ -20,7 +21,8 @@ final class LzwInputStream extends InputStream {
     private int bitCount;
     private boolean ended;
 
-    LzwInputStream(InputStream in) {
+    /** Reads single bytes, so the input should be buffered. */
+    public LzwInputStream(InputStream in) {
         this.in = in;
         Arrays.setAll(words, code -> new byte[] {(byte) code});
     }
@@ -32,13 +34,19 @@ final class LzwInputStream extends InputStream {
 
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
-        if (length > 0 && !fill()) {
-            return -1;
+        int done = 0;
+        while (done < length && fill()) {
+            int count = Math.min(length - done, word.length - position);
+            System.arraycopy(word, position, target, offset + done, count);
+            position += count;
+            done += count;
         }
-        int count = Math.min(length, word.length - position);
-        System.arraycopy(word, position, target, offset, count);
-        position += count;
-        return count;
+        return done == 0 && length > 0 ? -1 : done;
+    }
+
+    @Override
+    public void close() throws IOException {
+        in.close();
     }
 
     private boolean fill() throws IOException {
@@ -57,7 +65,7 @@ final class LzwInputStream extends InputStream {
                 words[nextCode++][word.length] = words[code][0];
             }
             if (code >= nextCode) {
-                throw new IOException("undefined LZW code");
+                throw new ZipException("undefined LZW code");
             }
             word = words[code];
         }
