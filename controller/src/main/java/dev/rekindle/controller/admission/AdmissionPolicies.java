@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,6 +34,7 @@ public final class AdmissionPolicies {
     private static final String MUTATING = "MutatingAdmissionPolicy";
     private static final String REQUIRED = "policy";
     private static final String MISSING = "is missing";
+    private static final String POINT_IN_TIME = "source.pointInTime";
     private static final KubernetesSerialization JSON = new KubernetesSerialization();
 
     /** The build copies these from {@code config/}. */
@@ -72,6 +74,10 @@ public final class AdmissionPolicies {
 
     /** Reads all policies and bindings now. */
     public static List<State> read(KubernetesClient client) {
+        return read(client, _ -> true);
+    }
+
+    private static List<State> read(KubernetesClient client, Predicate<String> isNeeded) {
         var installed = new HashMap<String, List<JsonNode>>();
         for (String kind : List.of(VALIDATING, VALIDATING + "Binding", MUTATING, MUTATING + "Binding")) {
             String plural = kind.toLowerCase(Locale.ROOT).replaceFirst("y$", "ie") + "s";
@@ -96,12 +102,14 @@ public final class AdmissionPolicies {
                         .toList();
             }
         }
-        return compare(installed);
+        return compare(installed, isNeeded);
     }
 
     /** Without these two policies anybody who may restore could name another team's snapshots in this field. */
     public static void requireAccessChecked(KubernetesClient client, String field) throws ProblemException {
-        Optional<String> defects = describe(read(client).stream()
+        // During an upgrade, the policies may not know that field yet. The other fields are safe without its rule.
+        Predicate<String> isNeeded = rule -> field.contains(POINT_IN_TIME) || !rule.contains(POINT_IN_TIME);
+        Optional<String> defects = describe(read(client, isNeeded).stream()
                 .filter(state -> Set.of("restore-access", "controller-only").contains(state.name()))
                 .toList());
         if (defects.isPresent()) {
@@ -138,7 +146,7 @@ public final class AdmissionPolicies {
                                 defective, State::name, state -> state.defect().orElseThrow());
     }
 
-    private static List<State> compare(Map<String, List<JsonNode>> installed) {
+    private static List<State> compare(Map<String, List<JsonNode>> installed, Predicate<String> isNeeded) {
         boolean mutates = installed.containsKey(MUTATING);
         // An option counts as installed while any of its policies exists.
         Set<String> options = SHIPPED.stream()
@@ -148,13 +156,16 @@ public final class AdmissionPolicies {
         return SHIPPED.stream()
                 .filter(one -> one.directory().equals(REQUIRED) || options.contains(one.directory()))
                 .filter(one -> mutates || one.kind().equals(VALIDATING))
-                .map(one -> new State(one.name(), mutates ? one.directory() : "before-1.36", defect(one, installed)))
+                .map(one -> new State(
+                        one.name(), mutates ? one.directory() : "before-1.36", defect(one, installed, isNeeded)))
                 .toList();
     }
 
-    private static Optional<String> defect(Shipped shipped, Map<String, List<JsonNode>> installed) {
+    private static Optional<String> defect(
+            Shipped shipped, Map<String, List<JsonNode>> installed, Predicate<String> isNeeded) {
         return candidates(shipped, installed).stream()
-                .map(policy -> weakness(shipped, policy, installed.getOrDefault(shipped.kind() + "Binding", List.of())))
+                .map(policy -> weakness(
+                        shipped, policy, installed.getOrDefault(shipped.kind() + "Binding", List.of()), isNeeded))
                 .min(Comparator.comparing(Optional::isPresent))
                 .orElse(Optional.of(MISSING));
     }
@@ -168,7 +179,8 @@ public final class AdmissionPolicies {
                 .toList();
     }
 
-    private static Optional<String> weakness(Shipped shipped, JsonNode policy, List<JsonNode> allBindings) {
+    private static Optional<String> weakness(
+            Shipped shipped, JsonNode policy, List<JsonNode> allBindings, Predicate<String> isNeeded) {
         List<JsonNode> bindings = allBindings.stream()
                 .filter(binding -> binding.at("/spec/policyName").asText().equals(nameOf(policy)))
                 .toList();
@@ -184,7 +196,7 @@ public final class AdmissionPolicies {
         if (ignoresFailures(policy) && !ignoresFailures(shipped.policy())) {
             return Optional.of("has failurePolicy: Ignore");
         }
-        return rules(policy).containsAll(rules(shipped.policy()))
+        return rules(shipped.policy()).stream().filter(isNeeded).allMatch(rules(policy)::contains)
                 ? Optional.empty()
                 : Optional.of("lacks a rule of this release");
     }

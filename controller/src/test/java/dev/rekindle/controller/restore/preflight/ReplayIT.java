@@ -18,6 +18,7 @@ import dev.rekindle.backup.log.LogIndex;
 import dev.rekindle.backup.log.LogRetention;
 import dev.rekindle.backup.manifest.SigningKeys;
 import dev.rekindle.controller.LocalizeRun;
+import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.status.ProblemException;
@@ -28,6 +29,7 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Lzw;
 import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TestCa;
 import dev.rekindle.testing.TestCa.Validity;
@@ -53,7 +55,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -171,18 +172,15 @@ class ReplayIT {
 
     @Test
     void replaysIncrementsOfDruid() throws Exception {
-        var packed = new ByteArrayOutputStream();
-        try (var gzip = new GZIPOutputStream(packed)) {
-            Files.copy(ReplayFixture.SNAPSHOT.file(), gzip);
-        }
+        byte[] packed = Lzw.pack(Files.readAllBytes(ReplayFixture.SNAPSHOT.file()));
         var delta = new ByteArrayOutputStream();
         delta.write("""
                 [{"etcdEvent":{"kv":{"key":"azM=","create_revision":3,"mod_revision":3,"version":1}},"time":"2026-11-27T03:16:10Z"}]""".getBytes(StandardCharsets.UTF_8));
         delta.write(MessageDigest.getInstance("SHA-256").digest(delta.toByteArray()));
-        String full = "v2/Full-00000000-00000002-1795749360.gz";
+        String full = "v2/Full-00000000-00000002-1795749360.Z";
         try (OpenDestination open = replays.open()) {
             var store = new Publication(open.store(), Optional.empty());
-            store.put(new ObjectKey(full), Metadata.NONE, packed.toByteArray());
+            store.put(new ObjectKey(full), Metadata.NONE, packed);
             store.put(new ObjectKey("v2/Incr-00000003-00000003-1795749370"), Metadata.NONE, delta.toByteArray());
         }
         replays.startController();
@@ -195,7 +193,7 @@ class ReplayIT {
         assertThat(awaitCleanup(wrong).message()).contains("nothing was touched", "expected SHA-256 aaaa");
 
         EtcdRestore restore = restore(
-                source.formatted(fixture.namespace(), full, Sha256.hexOf(packed.toByteArray())),
+                source.formatted(fixture.namespace(), full, Sha256.hexOf(packed)),
                 "foreignCluster: Allow");
         assertRestores(restore, 1, 1_000_000_003);
         delete(restore);
@@ -315,7 +313,7 @@ class ReplayIT {
     }
 
     @Test
-    void refusesWhatOlderPoliciesAdmit() {
+    void refusesOnlyTheNewFieldUnderOlderPolicies() throws ProblemException {
         var policy = fixture.admin()
                 .admissionRegistration()
                 .v1()
@@ -329,6 +327,7 @@ class ReplayIT {
                     .endSpec()
                     .build());
             assertRefused(point("namespace: shop"), Reason.POLICY_MISSING, "pointInTime.namespace was not checked");
+            AdmissionPolicies.requireAccessChecked(fixture.admin(), "source.object");
         } finally {
             policy.edit(one ->
                     one.edit().editSpec().withValidations(rules).endSpec().build());
