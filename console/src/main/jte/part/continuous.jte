@@ -22,7 +22,7 @@
         <%-- If bars overlap, the earlier one gets the click: it is the safer time. --%>
         @for(var minute : chart.minutes().reversed())
           !{float x = chart.x(minute.time()); float width = chart.width(minute.time(), minute.time().plusSeconds(50));}
-          <a href="${page.buttons().restore() ? chart.restoreLink(page.etcd(), minute) : null}" tabindex="-1">
+          <a href="${page.buttons().restore() && chart.canRestoreBefore(minute) ? chart.restoreLink(page.etcd(), minute) : null}" tabindex="-1">
             <title>${Display.time(minute.time())}: ${Display.count(minute.changes(), "change")}, ${Display.count(minute.deletions(), "deletion")}</title>
             <rect class="writes" x="${x}" width="${width}" y="${101 - chart.height(minute.changes())}" height="${chart.height(minute.changes())}"></rect>
             <rect class="bad" x="${x}" width="${width}" y="${101 - chart.height(minute.deletions())}" height="${chart.height(minute.deletions())}"></rect>

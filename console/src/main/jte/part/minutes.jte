@@ -11,7 +11,7 @@
       <th scope="row">${Display.time(minute.time())}</th>
       <td class="number" data-label="Changes">${Display.number(minute.changes())}</td>
       <td class="number" data-label="Of them deletions">${Display.number(minute.deletions())}</td>
-      <td>@if(page.buttons().restore())<a href="${chart.restoreLink(page.etcd(), minute)}">Restore to just before this: ${Display.time(minute.before())}</a>@endif</td>
+      <td>@if(!chart.canRestoreBefore(minute))The time just before this cannot be restored.@elseif(page.buttons().restore())<a href="${chart.restoreLink(page.etcd(), minute)}">Restore to just before this: ${Display.time(minute.before())}</a>@endif</td>
     </tr>
   @endfor
   </tbody>

@@ -10,6 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -82,6 +83,14 @@ public record ChangeChart(ContinuousStatus log, Instant from, Instant to) {
 
     public float height(long count) {
         return count == 0 ? 0 : Math.max(1, 100f * count / Math.max(1, max()));
+    }
+
+    /** Returns false if the minute's busiest seconds began in a gap or outside the window, as they can at a timeline's start. */
+    public boolean canRestoreBefore(Minute minute) {
+        Instant time = minute.before();
+        return !time.isBefore(Objects.requireNonNull(log.report().firstRestorableTime()))
+                && !time.isAfter(Objects.requireNonNull(log.report().lastRestorableTime()))
+                && log.report().gaps().stream().noneMatch(gap -> time.isAfter(gap.from()) && time.isBefore(gap.to()));
     }
 
     /** Returns the restore form for the moment before a minute's busiest seconds. */

@@ -68,7 +68,9 @@ class ConsolePagesIT {
                                 ago.apply(age),
                                 age == 12 ? 5900 : 600 + age * age % 370,
                                 age == 12 ? 5000 : 40,
-                                ago.apply(age).plusSeconds(7)))
+                                // Two bursts began before the window and in the gap. The newest one is past the end.
+                                ago.apply(Map.of(700, 721, 59, 160).getOrDefault(age, age))
+                                        .plusSeconds(7)))
                 .toList();
         String uid = cluster.create(
                 "store",
@@ -94,6 +96,11 @@ class ConsolePagesIT {
             assertThat(tab.follow("statefulset/orders").text("#changes-orders"))
                     .contains("1 gap; recording, lag 4s", "etcd compacted");
             assertThat(tab.page().locator("#spikes-orders tbody tr").count()).isOne();
+            assertThat(tab.page()
+                            .locator("#minutes-orders-" + ago.apply(700).getEpochSecond())
+                            .textContent())
+                    .contains("cannot be restored");
+            assertThat(tab.page().locator("#minutes-orders a").count()).isEqualTo(87);
             tab.assertAccessible()
                     .screenshot("changes")
                     .follow("Restore to just before this: " + Display.time(before))
