@@ -89,6 +89,14 @@ public record LogRetention(Set<ObjectKey> bases, List<ListedSegment> expired) {
 
     /** Pins the bases, deletes the expired segments, and then releases the backups that only those needed. */
     public void apply(ChangeLog log) throws ObjectStoreException {
+        Optional<ObjectStoreException> denied = applyAsAllowed(log);
+        if (denied.isPresent()) {
+            throw denied.get();
+        }
+    }
+
+    /** Like {@link #apply}, but returns a denied deletion. An object lock that outlasts the window must not keep backups for ever. */
+    public Optional<ObjectStoreException> applyAsAllowed(ChangeLog log) throws ObjectStoreException {
         List<StoredObject> pins = Listing.all(log.store(), BackupKeys.pinsOf(log.directory()));
         Set<ObjectKey> wanted = bases.stream().map(BackupKeys::pinOf).collect(Collectors.toSet());
         for (ObjectKey pin : wanted) {
@@ -100,16 +108,13 @@ public record LogRetention(Set<ObjectKey> bases, List<ListedSegment> expired) {
                 }
             }
         }
-        for (StoredObject object : Stream.concat(
-                        expired.stream().map(ListedSegment::object),
-                        pins.stream().filter(pin -> !wanted.contains(pin.key())))
-                .toList()) {
-            try {
-                log.store().delete(object.key(), object.version());
-            } catch (ObjectStoreException e) {
-                rethrowUnless(ObjectStoreException.Kind.NOT_FOUND, e);
-            }
-        }
+        Optional<ObjectStoreException> ofSegments =
+                deleteUntilDenied(log, expired.stream().map(ListedSegment::object));
+        Optional<ObjectStoreException> ofPins = deleteUntilDenied(
+                log,
+                pins.stream()
+                        .filter(pin -> !wanted.contains(pin.key()))
+                        .sorted(Comparator.comparing(StoredObject::lastModified)));
         if (!expired.isEmpty()) {
             try {
                 log.store().sweep(BackupKeys.logOf(log.directory()), EMPTY_DIRECTORY_AGE);
@@ -117,6 +122,22 @@ public record LogRetention(Set<ObjectKey> bases, List<ListedSegment> expired) {
                 // Only a volume has empty directories, and a bucket may deny the call.
             }
         }
+        return ofSegments.or(() -> ofPins);
+    }
+
+    private static Optional<ObjectStoreException> deleteUntilDenied(ChangeLog log, Stream<StoredObject> oldestFirst)
+            throws ObjectStoreException {
+        for (StoredObject object : oldestFirst.toList()) {
+            try {
+                log.store().delete(object.key(), object.version());
+            } catch (ObjectStoreException e) {
+                if (e.kind() == ObjectStoreException.Kind.DENIED) {
+                    return Optional.of(e);
+                }
+                rethrowUnless(ObjectStoreException.Kind.NOT_FOUND, e);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Another pass may have been faster. */

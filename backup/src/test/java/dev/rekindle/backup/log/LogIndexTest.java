@@ -4,6 +4,7 @@ import static dev.rekindle.backup.log.WrittenLog.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.ForwardingStore;
 import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
@@ -17,6 +18,7 @@ import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPage;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.objectstore.PageToken;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -139,6 +141,31 @@ class LogIndexTest {
 
         assertThatThrownBy(() -> written.index().resolve(new RestorePoint.AtEnd()))
                 .hasMessageContaining(newer.name());
+    }
+
+    @Test
+    void releasesOldBasesAlthoughSegmentsAreLocked() throws IOException {
+        written.timeline(0, 100, 10);
+        ObjectKey old = written.backup(0, 100);
+        ObjectKey base = written.backup(190, 119);
+        LogRetention.plan(written.index(), at(600), Duration.ofDays(1)).apply(written.log);
+        var locked = new ForwardingStore(written.store) {
+            @Override
+            public void delete(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
+                if (key.name().endsWith("2.segment")) {
+                    throw new ObjectStoreException(ObjectStoreException.Kind.DENIED, "locked");
+                }
+                super.delete(key, version);
+            }
+        };
+        LogRetention plan = LogRetention.plan(written.index(), at(600), Duration.ofMinutes(5));
+
+        assertThatThrownBy(() -> plan.apply(new ChangeLog(locked, ObjectPrefix.ROOT)))
+                .hasMessage("locked");
+
+        assertThat(written.log.list()).hasSize(9);
+        assertThat(written.store.head(BackupKeys.pinOf(old))).isEmpty();
+        assertThat(written.store.head(BackupKeys.pinOf(base))).isPresent();
     }
 
     @Test

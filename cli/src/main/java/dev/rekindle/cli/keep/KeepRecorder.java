@@ -89,7 +89,8 @@ final class KeepRecorder implements ContinuousBackup.Listener, AutoCloseable {
         } else if (window.isPresent()) {
             var changes = new ChangeLog(store, ObjectPrefix.ROOT);
             LogRetention.plan(LogIndex.read(changes), clock.instant(), window.get())
-                    .apply(changes);
+                    .applyAsAllowed(changes)
+                    .ifPresent(denied -> event("old changes stay: " + denied.getMessage()));
             agent.continuous(
                     Optional.of(LogIndex.read(changes).window())
                             .filter(left -> left.segments() > 0)

@@ -179,7 +179,11 @@ final class BucketCopier implements AutoCloseable {
         if (window.isPresent()) {
             // This comes first, because it pins the backups that the changes need.
             var log = new ChangeLog(destination.store(), directory, destination.verifier(), List.of());
-            LogRetention.plan(LogIndex.read(log), clock.instant(), window.get()).apply(log);
+            LogRetention.plan(LogIndex.read(log), clock.instant(), window.get())
+                    .applyAsAllowed(log)
+                    .ifPresent(denied -> LOG.atWarn()
+                            .addKeyValue("destination", name)
+                            .log("old changes stay: {}", denied.getMessage()));
         }
         PruneJob.Pass pass = pruneJob.run(destination.store(), list(destination), retention);
         pass.notes()
