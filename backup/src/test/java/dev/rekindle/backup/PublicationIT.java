@@ -19,7 +19,6 @@ import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.file.FileStore;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -135,42 +134,10 @@ class PublicationIT {
         return new ForwardingStore(store) {
             @Override
             public Upload create(ObjectKey asked, Metadata metadata, long bytes) throws ObjectStoreException {
-                return new Losing(super.create(asked, metadata, bytes));
+                return new UnansweredUpload(
+                        super.create(asked, metadata, bytes),
+                        () -> new ObjectStoreException(Kind.OUTCOME_UNKNOWN, "the answer was lost"));
             }
         };
-    }
-
-    /** Publishes and then reports an unknown outcome. */
-    private record Losing(Upload upload) implements Upload {
-        @Override
-        public ObjectKey key() {
-            return upload.key();
-        }
-
-        @Override
-        public void write(ByteBuffer bytes) throws ObjectStoreException {
-            upload.write(bytes);
-        }
-
-        @Override
-        public Optional<Path> staged() {
-            return upload.staged();
-        }
-
-        @Override
-        public StoredObject complete() throws ObjectStoreException {
-            upload.complete();
-            throw new ObjectStoreException(Kind.OUTCOME_UNKNOWN, "the answer was lost");
-        }
-
-        @Override
-        public void abort() throws ObjectStoreException {
-            upload.abort();
-        }
-
-        @Override
-        public void close() throws ObjectStoreException {
-            upload.close();
-        }
     }
 }

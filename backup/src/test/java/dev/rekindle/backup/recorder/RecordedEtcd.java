@@ -8,6 +8,7 @@ import dev.rekindle.backup.BackupOptions;
 import dev.rekindle.backup.BackupPipeline;
 import dev.rekindle.backup.BackupRequest;
 import dev.rekindle.backup.ForwardingStore;
+import dev.rekindle.backup.UnansweredUpload;
 import dev.rekindle.backup.encoding.ObjectEncoding;
 import dev.rekindle.backup.encoding.PrivateKeys;
 import dev.rekindle.backup.etcd.ConnectionOptions;
@@ -25,7 +26,6 @@ import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPage;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStoreException;
-import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.file.FileStoreOptions;
@@ -33,7 +33,6 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -228,39 +227,10 @@ final class RecordedEtcd implements ContinuousBackup.Listener, AutoCloseable {
             Upload upload = super.create(key, metadata, size);
             return !losesAnswers
                     ? upload
-                    : new Upload() {
-                        @Override
-                        public ObjectKey key() {
-                            return key;
-                        }
-
-                        @Override
-                        public void write(ByteBuffer bytes) throws ObjectStoreException {
-                            upload.write(bytes);
-                        }
-
-                        @Override
-                        public Optional<Path> staged() {
-                            return upload.staged();
-                        }
-
-                        @Override
-                        public StoredObject complete() throws ObjectStoreException {
-                            upload.complete();
-                            refused.incrementAndGet();
-                            throw new ObjectStoreException(ObjectStoreException.Kind.UNAVAILABLE, "timed out");
-                        }
-
-                        @Override
-                        public void abort() throws ObjectStoreException {
-                            upload.abort();
-                        }
-
-                        @Override
-                        public void close() throws ObjectStoreException {
-                            upload.close();
-                        }
-                    };
+                    : new UnansweredUpload(upload, () -> {
+                        refused.incrementAndGet();
+                        return new ObjectStoreException(ObjectStoreException.Kind.UNAVAILABLE, "timed out");
+                    });
         }
     }
 }
