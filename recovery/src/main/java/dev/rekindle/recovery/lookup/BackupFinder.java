@@ -27,7 +27,7 @@ import java.util.Optional;
 public final class BackupFinder {
     /** Tells a user who restores the newest full backup about the change log beside it. */
     public static final String LOG_NOTE =
-            "note: this is the newest full backup, without the newer changes in the change log; to restore those too, add --at end or --at TIME";
+            "note: the change log beside this backup was not read, and may have newer changes; to restore those too, add --at end or --at TIME";
 
     private BackupFinder() {}
 

@@ -1,5 +1,6 @@
 package dev.rekindle.recovery.node;
 
+import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
@@ -153,10 +154,11 @@ final class BackupSource implements AutoCloseable {
                 .filter(prefix -> prefix.value().startsWith(below))
                 .toList();
         if (request.point().isEmpty()) {
-            if (!logged.isEmpty()) {
+            CatalogueEntry backup = chosen();
+            if (logged.contains(BackupKeys.directoryOf(backup.key()))) {
                 caller.note(BackupFinder.LOG_NOTE);
             }
-            return new Choice(chosen(), Optional.empty());
+            return new Choice(backup, Optional.empty());
         }
         if (logged.isEmpty()) {
             throw new LogException(

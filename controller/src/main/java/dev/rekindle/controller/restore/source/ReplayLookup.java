@@ -261,7 +261,7 @@ record ReplayLookup(KubernetesClient client, Destinations destinations) {
             return Listing.all(open.store(), BackupKeys.pinsOf(BackupKeys.directoryOf(backup.objectKey()))).stream()
                     .findAny()
                     .map(_ ->
-                            "this full backup lacks any newer changes that the continuous backup has recorded; to restore them too,"
+                            "the change log beside this backup was not read, and may have newer changes; to restore them too,"
                                     + " use source.pointInTime, or kubectl rekindle restore --at end");
         } catch (ObjectStoreException _) {
             // A hint must not stop a restore, which needs no right to list.
