@@ -6,14 +6,20 @@ import dev.rekindle.backup.log.ChangeLog;
 import dev.rekindle.backup.log.ListedSegment;
 import dev.rekindle.backup.log.LogIndex;
 import dev.rekindle.backup.log.LogRetention;
+import dev.rekindle.backup.recorder.RecorderOptions;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.recovery.failure.ErrorReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -22,6 +28,43 @@ import java.util.function.Predicate;
  * @param entries the backups, marked as the shortened logs need them
  */
 record LogPrune(List<CatalogueEntry> entries, List<ListedSegment> expired) {
+    /** A running recorder stores a segment at least twice in this time. */
+    private static final Duration MIN_QUIET =
+            RecorderOptions.DEFAULTS.idleInterval().multipliedBy(2);
+
+    /** Deletes the log of the store's own directory, never one below it, unless this is a dry run. */
+    static LogPrune delete(ObjectStore store, Catalogue catalogue, Duration minAge, Duration skew, boolean dryRun)
+            throws IOException, CommandFailedException {
+        if (!catalogue.logs().isEmpty() && !catalogue.logs().contains(ObjectPrefix.ROOT)) {
+            throw ErrorReport.usage(
+                            store.location() + " has no change log of its own",
+                            "name one etcd's directory, such as " + store.location()
+                                    + catalogue.logs().getFirst())
+                    .asException();
+        }
+        var log = new ChangeLog(store, ObjectPrefix.ROOT);
+        var plan = new LogRetention(Set.of(), log.list());
+        Instant limit =
+                Instant.now().minus(Collections.max(List.of(minAge, MIN_QUIET))).minus(skew.abs());
+        if (plan.expired().stream()
+                .anyMatch(segment -> segment.object().lastModified().isAfter(limit))) {
+            throw ErrorReport.usage(
+                            "the change log of " + log.location() + " has grown since "
+                                    + limit.truncatedTo(ChronoUnit.SECONDS),
+                            "stop its recorder, and wait for --min-age, but at least " + MIN_QUIET.toMinutes()
+                                    + " minutes")
+                    .asException();
+        }
+        if (!dryRun) {
+            plan.apply(log);
+        }
+        return new LogPrune(
+                catalogue.entries().stream()
+                        .map(entry -> entry.directory().isEmpty() ? marked(entry, plan) : entry)
+                        .toList(),
+                plan.expired());
+    }
+
     /** Shortens each log, unless this is a dry run or its backups are in doubt. */
     static LogPrune run(
             ObjectStore store,
@@ -53,19 +96,21 @@ record LogPrune(List<CatalogueEntry> entries, List<ListedSegment> expired) {
                 plan.apply(log);
             }
             expired.addAll(plan.expired());
-            entries.replaceAll(entry -> isBeside.test(entry)
-                    ? new CatalogueEntry(
-                            entry.object(),
-                            entry.manifest(),
-                            entry.signature(),
-                            entry.state(),
-                            entry.signatureCheck(),
-                            entry.time(),
-                            entry.files(),
-                            plan.bases().contains(entry.key()))
-                    : entry);
+            entries.replaceAll(entry -> isBeside.test(entry) ? marked(entry, plan) : entry);
         }
         return new LogPrune(entries, expired);
+    }
+
+    private static CatalogueEntry marked(CatalogueEntry entry, LogRetention plan) {
+        return new CatalogueEntry(
+                entry.object(),
+                entry.manifest(),
+                entry.signature(),
+                entry.state(),
+                entry.signatureCheck(),
+                entry.time(),
+                entry.files(),
+                plan.bases().contains(entry.key()));
     }
 
     long bytes() {

@@ -74,6 +74,12 @@ final class PruneCommand implements Subcommand {
     private Optional<Duration> window = Optional.empty();
 
     @Option(
+            names = "--delete-log",
+            description =
+                    "Delete the whole change log of this directory, and release the backups that it needs. Refused if it has grown within --min-age or 10 minutes.")
+    private boolean deleteLog;
+
+    @Option(
             names = "--candidates",
             paramLabel = "FILE",
             description = "Record deletion candidates in FILE, and delete only those that two consecutive runs select.")
@@ -94,6 +100,10 @@ final class PruneCommand implements Subcommand {
 
     @Override
     public void run(Console console) throws Exception {
+        if (deleteLog && window.isPresent()) {
+            throw ErrorReport.usage("--delete-log and --window are mutually exclusive", "pass one of them")
+                    .asException();
+        }
         RetentionPolicy policy = retention.policy();
         Optional<CandidatesFile> candidatesFile =
                 Optional.ofNullable(candidates).map(CandidatesFile::new);
@@ -110,7 +120,10 @@ final class PruneCommand implements Subcommand {
                     ? new DeletionConfirmation.TwoPasses(readCandidates(candidatesFile.get()))
                     : new DeletionConfirmation.SinglePass();
             Optional<LogPrune> logs = Optional.empty();
-            if (window.isPresent()
+            if (deleteLog) {
+                Duration quiet = policy.guards().minAge();
+                logs = Optional.of(LogPrune.delete(store, catalogue, quiet, skew.orElse(Duration.ZERO), dryRun));
+            } else if (window.isPresent()
                     && skew.orElse(Duration.ZERO)
                                     .abs()
                                     .compareTo(policy.guards().clockSkewLimit())

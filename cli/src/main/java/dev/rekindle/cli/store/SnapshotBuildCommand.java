@@ -79,15 +79,14 @@ public final class SnapshotBuildCommand implements Subcommand {
                             file + ": already exists; choose another name")
                     .asException();
         }
-        Path scratch = Files.createTempDirectory(directory, "rekindle-build-");
         BuiltSnapshot built;
-        try (var _ = console.progress("building " + file)) {
-            Path staged = scratch.resolve("snapshot");
+        try (var scratch = BuildDirectory.create(directory);
+                var _ = console.progress("building " + file)) {
+            scratch.deleteAbandoned(console);
+            Path staged = scratch.path().resolve("snapshot");
             built = replay.build(staged);
             Files.move(staged, file);
             new PosixDisk().syncDirectory(directory.toRealPath());
-        } finally {
-            new PosixDisk().deleteTree(scratch);
         }
         console.result(new Written(file, built));
     }

@@ -16,6 +16,7 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.recovery.drill.DrillRecorder;
+import dev.rekindle.testing.Command;
 import dev.rekindle.testing.EtcdKeyValue;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -26,22 +27,28 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the encrypted and signed log of a real etcd: a backup, two writes, a quiet second, a mass deletion, another backup. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class PointInTimeIT {
+class ChangeLogCommandsIT {
     private static final String SECRET = "a-secret-value";
 
     @TempDir
@@ -132,7 +139,7 @@ class PointInTimeIT {
 
     @Test
     void pointsToNewerChangesAndToTheRevisionForOtherMembers() {
-        assertThat(restore().orFail().err()).contains("--at end");
+        assertThat(restore().orFail().err()).contains("may have newer changes", "--at end");
         String timeline = CommandLineRun.inJson("list", url)
                 .orFail()
                 .json()
@@ -233,6 +240,98 @@ class PointInTimeIT {
         assertThat(pruned.path("logSegments").asInt()).isPositive();
         assertThat(json("snapshot", "build", copy, data()).path("revision").asLong())
                 .isEqualTo(deletion + 1);
+    }
+
+    @Test
+    void deletesAWholeLogOnlyIfNobodyRecordsIt() throws IOException {
+        copy(directory.toUri());
+        assertThat(CommandLineRun.of("prune", shared.toUri(), "--delete-log").err())
+                .contains("no change log of its own");
+        assertThat(CommandLineRun.of("prune", directory.toUri(), "--delete-log", "--min-age=0")
+                        .err())
+                .contains("stop its recorder");
+        List<Path> files = ageLog();
+        prune("--delete-log", "--dry-run");
+        assertThat(files).allMatch(Files::exists);
+
+        CommandLineRun.of("prune", directory.toUri(), "--delete-log").orFail();
+
+        assertThat(files).noneMatch(Files::exists);
+        assertThat(prune().findValuesAsText("decision")).containsExactly("keep", "remove");
+    }
+
+    @Test
+    void deletesTheScratchOfKilledBuildsOnly() throws IOException {
+        Path killed = Files.createDirectory(directory.resolve("rekindle-build-1"));
+        Files.createFile(killed.resolve("build.lock"));
+        Files.createFile(killed.resolve("snapshot"));
+        Path foreign = Files.createDirectory(directory.resolve("rekindle-build-2"));
+        try (var running = BuildDirectory.create(directory)) {
+            run("snapshot", "build", url, data()).orFail();
+
+            assertThat(List.of(killed, foreign, running.path()))
+                    .map(Files::exists)
+                    .containsExactly(false, true, true);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a26fbee", "777ecb5"})
+    @Tag("soak")
+    @Timeout(value = 40, unit = TimeUnit.MINUTES)
+    void earlierReleaseLeavesTheLogAlone(String commit) throws IOException {
+        String jars = Command.of(Path.of("../test/released/build"), "--cli", commit)
+                .within(Duration.ofMinutes(30))
+                .run()
+                .orFail()
+                .out()
+                .strip();
+        URI copy = directory.toUri();
+        copy(copy);
+        List<Path> files = ageLog();
+
+        assertThat(runEarlier(jars, "list", copy)).contains("2 backups");
+        runEarlier(jars, "verify", "--deep", copy, "--decrypt-key", key("b.key"));
+        assertThat(runEarlier(
+                        jars,
+                        "restore",
+                        "--latest",
+                        copy,
+                        "--decrypt-key",
+                        key("b.key"),
+                        "--data-dir",
+                        shared.resolve(commit)))
+                .containsPattern("revision:? +" + deletion + "\\b");
+        runEarlier(jars, "prune", copy, "--keep-last=1", "--min-age=1ms");
+
+        assertThat(files).allMatch(Files::exists);
+        assertThat(run("verify", "--deep", copy).orFail().out()).contains("chain and every byte verified");
+        // It knows no pins, so it has deleted the first backup.
+        assertThat(run("snapshot", "build", copy, data(), "--at", second).err()).contains("the nearest time");
+        assertThat(json("snapshot", "build", copy, data()).path("revision").asLong())
+                .isEqualTo(deletion + 1);
+    }
+
+    private static String runEarlier(String jars, Object... words) {
+        return Command.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java"),
+                        Stream.of(join(new Object[] {"-cp", jars + "/*", "dev.rekindle.cli.Rekindle"}, words))
+                                .map(String::valueOf)
+                                .toArray(String[]::new))
+                .run()
+                .orFail()
+                .out();
+    }
+
+    /** Makes the copied segments and pins too old for any guard, and returns them. */
+    private List<Path> ageLog() throws IOException {
+        try (Stream<Path> paths = Files.walk(directory.resolve("change_log"))) {
+            List<Path> files = paths.filter(Files::isRegularFile).toList();
+            for (Path file : files) {
+                Files.setLastModifiedTime(file, FileTime.from(second.minus(Duration.ofDays(30))));
+            }
+            return files;
+        }
     }
 
     private JsonNode prune(Object... options) {
