@@ -116,7 +116,8 @@ class KeepCrashIT {
                         member.kill();
                         member.restart();
                     } else if (kill % 5 == 1) {
-                        proxy.arm(TcpFault.reset(TcpFault.Direction.values()[random.nextInt(2)], 0)
+                        var directions = List.of(TcpFault.Direction.values());
+                        proxy.arm(TcpFault.reset(directions.get(random.nextInt(2)), 0)
                                 .withScope(TcpFault.Scope.FROM_THEN_ON));
                         awaitWrites(6 * WRITES_PER_SECOND);
                         proxy.disarm();
