@@ -192,9 +192,8 @@ class ReplayIT {
         replays.run(replays.awaitJob(wrong));
         assertThat(awaitCleanup(wrong).message()).contains("nothing was touched", "expected SHA-256 aaaa");
 
-        EtcdRestore restore = restore(
-                source.formatted(fixture.namespace(), full, Sha256.hexOf(packed)),
-                "foreignCluster: Allow");
+        EtcdRestore restore =
+                restore(source.formatted(fixture.namespace(), full, Sha256.hexOf(packed)), "foreignCluster: Allow");
         assertRestores(restore, 1, 1_000_000_003);
         delete(restore);
     }
