@@ -34,7 +34,7 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupReconciler.class);
 
-    /** How often a queued backup refreshes its position without an event. */
+    /** How often a backup at the head of the queue refreshes its position without an event. */
     private static final Duration QUEUE_POLL = Duration.ofSeconds(15);
 
     private static final Duration SHORT_REQUEUE = Duration.ofSeconds(1);
@@ -170,7 +170,8 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
 
     /** Reports the queue position while the backup is queued. */
     private Optional<Duration> position(BackupId id) {
-        if (executor.position(id).isEmpty()) {
+        Optional<Integer> ahead = executor.position(id);
+        if (ahead.isEmpty()) {
             return Optional.empty();
         }
         services.statuses()
@@ -182,7 +183,8 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
                                 .filter(_ -> AttemptHistory.open(now).isEmpty())
                                 .map(position -> services.transitions(now).queued(position))
                                 .orElse(now));
-        return Optional.of(QUEUE_POLL);
+        // At one interval for all, the writes would grow with the square of the queue's length.
+        return Optional.of(QUEUE_POLL.plusSeconds(ahead.get()));
     }
 
     private Optional<Duration> delete(BackupId id, EtcdBackup live) {
