@@ -29,10 +29,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -88,6 +90,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Timeout(value = 40, unit = TimeUnit.MINUTES) // The first run builds the old release.
     void losesNothingInUpgradeDowngradeAndMoveToHelm() throws IOException {
         Path old = Path.of(Command.of(Path.of("..", "released", "build"), OLD)
                 .within(BUILD_TIMEOUT)
