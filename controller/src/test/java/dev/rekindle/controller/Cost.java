@@ -1,11 +1,13 @@
 package dev.rekindle.controller;
 
+import dev.rekindle.testing.Await;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.BooleanSupplier;
 
 /**
  * The resources that the controller used in a period.
@@ -16,6 +18,11 @@ import java.time.Instant;
 record Cost(Duration time, long calls, long peakBytes) {
     /** The part of the memory limit in config/manager that one namespace may use. The rest is for the spare slots. */
     static final long MEMORY_LIMIT = 768L << 20;
+
+    /** Waits for a condition that lists hundreds of resources, which must not become the load that is measured. */
+    static void await(String what, BooleanSupplier condition) {
+        Await.until(what, Duration.ofMinutes(30), Duration.ofSeconds(5), condition, () -> "");
+    }
 
     /** Measures the controller while the action runs. */
     static Cost of(KubernetesApi api, ControllerProcess controller, Runnable work) throws IOException {

@@ -38,8 +38,9 @@ class HistoryScaleIT {
     @Test
     void takesTheNextBackup(KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket)
             throws Exception {
-        try (Installation installation = Installation.of(api, namespace);
-                EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
+        // It stays open: deleting the backups takes longer than the test, and the API server ends with this class.
+        Installation installation = Installation.of(api, namespace);
+        try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             etcd.api().put("name", "rekindle");
             ApiUser account = api.serviceAccount(Installation.SYSTEM, "rekindle-controller");
             installation.apply("""

@@ -33,7 +33,6 @@ class ScaleIT {
     private static final int BACKUPS = 500;
     private static final int RESTORES = 50;
     private static final int ETCDS = 5;
-    private static final Duration PATIENCE = Duration.ofMinutes(30);
     private static final Duration IDLE = Duration.ofMinutes(2);
 
     private final List<AutoCloseable> open = new ArrayList<>();
@@ -55,8 +54,7 @@ class ScaleIT {
                                 destination: {name: %s}
                                 """.formatted(
                                         i % ETCDS, etcds.get(i % ETCDS).clientUrl(), destination)));
-                Await.pollSlowly(
-                        BACKUPS + " backups to be over", PATIENCE, () -> backups(installation, null) == BACKUPS);
+                Cost.await(BACKUPS + " backups to be over", () -> backups(installation, null) == BACKUPS);
             });
             assertThat(backups(installation, BackupPhase.COMPLETED)).isEqualTo(BACKUPS);
             backups.print(BACKUPS + " EtcdBackups", BACKUPS);
@@ -65,8 +63,7 @@ class ScaleIT {
                 sets.forEach(set -> installation.restore(
                         "r-" + set.name(),
                         Workflows.inPlace("{backup: {name: b-0}}", set, "") + "foreignCluster: Allow\n"));
-                Await.pollSlowly(
-                        RESTORES + " restores to be over", PATIENCE, () -> restores(installation, null) == RESTORES);
+                Cost.await(RESTORES + " restores to be over", () -> restores(installation, null) == RESTORES);
             });
             assertThat(restores(installation, RestorePhase.COMPLETED)).isEqualTo(RESTORES);
             restores.print(RESTORES + " EtcdRestores", RESTORES);

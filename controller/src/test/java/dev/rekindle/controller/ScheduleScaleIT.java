@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.EtcdBackup;
-import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.Test;
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
 class ScheduleScaleIT {
     private static final int SCHEDULES = 200;
-    private static final Duration PATIENCE = Duration.ofMinutes(30);
     private static final Duration IDLE = Duration.ofMinutes(1);
 
     /** Of five minutes from one moment to the next. Two cores that had much other work needed 9 s. */
@@ -68,8 +66,7 @@ class ScheduleScaleIT {
             Cost idle = Cost.of(
                     api,
                     controller,
-                    () -> Await.pollSlowly(
-                            "some idle time", PATIENCE, () -> Instant.now().isAfter(end)));
+                    () -> Cost.await("some idle time", () -> Instant.now().isAfter(end)));
             idle.print("idle for a minute", 1);
 
             assertThat(late).hasSizeGreaterThanOrEqualTo(SCHEDULES);
@@ -94,9 +91,8 @@ class ScheduleScaleIT {
     }
 
     private static void awaitCompleted(Installation installation, int count) {
-        Await.pollSlowly(
+        Cost.await(
                 count + " backups to be complete",
-                PATIENCE,
                 () -> backups(installation).stream()
                                 .filter(backup -> backup.getStatus() != null
                                         && backup.getStatus().phase() == BackupPhase.COMPLETED)
