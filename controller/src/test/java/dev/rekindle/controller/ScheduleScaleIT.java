@@ -29,7 +29,7 @@ class ScheduleScaleIT {
     private static final int SCHEDULES = 200;
     private static final Duration IDLE = Duration.ofMinutes(1);
 
-    /** Of five minutes from one moment to the next. Two cores that had much other work needed 9 s. */
+    /** Of five minutes from one moment to the next. */
     private static final Duration LATEST = Duration.ofMinutes(2);
 
     @Test
