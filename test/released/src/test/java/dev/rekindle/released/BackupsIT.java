@@ -10,7 +10,6 @@ import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +27,7 @@ class BackupsIT {
     }
 
     static Stream<Release> withChangeLog() {
-        return Release.all().stream().filter(release -> Files.exists(release.file("continuous")));
+        return Release.with("continuous");
     }
 
     @ParameterizedTest

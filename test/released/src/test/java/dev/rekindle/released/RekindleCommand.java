@@ -1,6 +1,7 @@
 package dev.rekindle.released;
 
 import dev.rekindle.cli.Rekindle;
+import dev.rekindle.cli.terminal.Streams;
 import dev.rekindle.testing.CommandResult;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -9,6 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Runs the current CLI in this JVM. */
 final class RekindleCommand {
@@ -20,10 +23,16 @@ final class RekindleCommand {
     }
 
     static CommandResult run(List<String> arguments) {
+        return runWith(Map.of(), arguments);
+    }
+
+    static CommandResult runWith(Map<String, String> environment, List<String> arguments) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
         long begun = System.nanoTime();
-        int exit = Rekindle.run(arguments, InputStream.nullInputStream(), out, err);
+        var streams = new Streams(
+                InputStream.nullInputStream(), out, err, Streams.Screen.PLAIN, environment, _ -> Optional.empty());
+        int exit = Rekindle.run(arguments, streams);
         var command = new ArrayList<>(List.of("rekindle"));
         command.addAll(arguments);
         return new CommandResult(

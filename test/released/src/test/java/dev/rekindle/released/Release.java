@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +32,16 @@ record Release(Path folder) {
             throw new IllegalStateException(FOLDERS + " has no release");
         }
         return all;
+    }
+
+    /** Returns the releases that have recorded a file. JUnit fails a test that gets none. */
+    static Stream<Release> with(String name) {
+        return all().stream().filter(release -> Files.exists(release.file(name)));
+    }
+
+    /** Replaces the directory in which {@code make} worked. */
+    static String relocate(String recorded, Path directory) {
+        return recorded.replaceAll("/tmp/rekindle-released\\.\\w{6}", Matcher.quoteReplacement(directory.toString()));
     }
 
     Path file(String name) {
