@@ -152,7 +152,8 @@ public final class RecoverCommand implements Subcommand {
                 words,
                 Objects.requireNonNullElse(toNamespace, namespace),
                 withDependencies,
-                Optional.ofNullable(etcdPrefix));
+                Optional.ofNullable(etcdPrefix),
+                invocation.console().withConnection("kubectl"));
     }
 
     private void recover(ObjectRequest request, Invocation invocation)

@@ -40,8 +40,9 @@ final class ObjectComparison {
         KubeObject draft = selection.draft(stored);
         Optional<KubeObject> current = live.get(draft);
         if (current.filter(KubeObject::isTerminating).isPresent()) {
-            throw new RefusedException(
-                    "it is still terminating; wait until it is gone, or find the finalizer that holds it");
+            finding.state = State.BLOCKED;
+            finding.notes.addAll(new TerminationAdvice(live, selection.request.kubectl()).notes(current.get()));
+            return;
         }
         finding.required.addAll(ObjectNeeds.required(stored));
         finding.used.addAll(ObjectNeeds.used(stored));

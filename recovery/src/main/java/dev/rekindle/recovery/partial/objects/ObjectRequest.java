@@ -9,13 +9,15 @@ import java.util.Optional;
  * @param names each {@code TYPE} or {@code TYPE/NAME}; none for the whole namespace
  * @param targetNamespace where the objects of {@code namespace} go
  * @param etcdPrefix the API server's {@code --etcd-prefix}, if the snapshot holds several clusters
+ * @param kubectl how a printed command starts, with the flags that choose the cluster
  */
 public record ObjectRequest(
         String namespace,
         List<String> names,
         String targetNamespace,
         boolean withDependencies,
-        Optional<String> etcdPrefix) {
+        Optional<String> etcdPrefix,
+        String kubectl) {
     boolean isMoving() {
         return !namespace.equals(targetNamespace);
     }

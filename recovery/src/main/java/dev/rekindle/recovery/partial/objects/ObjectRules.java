@@ -101,6 +101,17 @@ final class ObjectRules {
         return runsAgain(object) ? Optional.of("it would run again; name it to bring it back") : Optional.empty();
     }
 
+    /** Returns why an object must not go into another namespace. Helm finds its records by the label, with either driver. */
+    static Optional<String> whyNotCopied(KubeObject object) {
+        boolean isHelmRecord = object.text("/type").equals("helm.sh/release.v1")
+                || (object.text("/metadata/labels/owner").equals("helm")
+                        && object.at("/data").has("release"));
+        return isHelmRecord && (object.is(SECRETS) || object.is(CONFIG_MAPS))
+                ? Optional.of("Helm's record of a release names the originals, so helm uninstall of a copy would"
+                        + " delete them; manage the copies without Helm")
+                : Optional.empty();
+    }
+
     private static boolean runsAgain(KubeObject object) {
         return ORDERS.contains(object.resource())
                 || FINAL_PHASES.contains(object.text("/status/phase"))

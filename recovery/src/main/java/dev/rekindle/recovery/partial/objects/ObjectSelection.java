@@ -113,8 +113,15 @@ public final class ObjectSelection {
                 .toList();
     }
 
-    /** Returns why a chosen object is left out. One that is named never is. */
-    Optional<String> whyLeftOut(KubeObject object) {
+    /** Returns why a chosen object is left out. One that is named never is: it is refused if its copy would do harm. */
+    Optional<String> whyLeftOut(KubeObject object) throws RefusedException {
+        Optional<String> harm = request.isMoving() ? ObjectRules.whyNotCopied(object) : Optional.empty();
+        if (harm.isPresent()) {
+            if (named.contains(object.name())) {
+                throw new RefusedException(harm.get());
+            }
+            return harm;
+        }
         if (named.contains(object.name())) {
             return Optional.empty();
         }
