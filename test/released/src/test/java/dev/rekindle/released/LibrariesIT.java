@@ -10,26 +10,42 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Programs that use {@code bbolt-reader} and {@code api} keep working. */
 class LibrariesIT {
+    /** The directory with the classes of each program, by its source. Most releases have the same one. */
+    private static final Map<String, Path> COMPILED = new HashMap<>();
+
+    /** The current public members of every type that any release had. */
+    private static final Map<String, Set<String>> TODAY = members(javap(Release.all().stream()
+            .flatMap(release -> membersOf(release).keySet().stream())
+            .collect(Collectors.toSet())));
+
+    @TempDir
+    private static Path programs;
+
     @ParameterizedTest
     @MethodSource("dev.rekindle.released.Release#all")
     void compilesAndRunsProgramWrittenForRelease(Release release, @TempDir Path work) throws Exception {
         Path snapshot = ReleasedStore.copy(release, work).plainSnapshot();
+        Path source = release.file("java/ReadSnapshot.java");
+        Path classes =
+                COMPILED.computeIfAbsent(Release.text(source), _ -> compile(source, programs.resolve("of-" + release)));
 
         var program = Command.java()
-                .with(List.of("-cp", ClassPath.of(SnapshotFile.class).toString()))
-                .with(List.of(release.file("java/ReadSnapshot.java").toString(), snapshot.toString()))
+                .with(List.of("-cp", classes + File.pathSeparator + ClassPath.of(SnapshotFile.class)))
+                .with(List.of("-XX:TieredStopAtLevel=1", "ReadSnapshot", snapshot.toString()))
                 .run();
 
         assertThat(release.assertAccepted("a program", program).out())
@@ -40,14 +56,12 @@ class LibrariesIT {
     @ParameterizedTest
     @MethodSource("dev.rekindle.released.Release#all")
     void keepsEveryReleasedPublicMember(Release release) {
-        Map<String, Set<String>> released = members(Release.text(release.file("java/types.txt")));
-
-        Map<String, Set<String>> today = members(javap(released.keySet()));
+        Map<String, Set<String>> released = membersOf(release);
 
         var missing = new ArrayList<String>();
         released.forEach((type, members) -> {
-            if (today.containsKey(type)) {
-                members.removeAll(today.get(type));
+            if (TODAY.containsKey(type)) {
+                members.removeAll(TODAY.get(type));
                 members.forEach(member -> missing.add(type + ": " + member));
             } else {
                 missing.add(type);
@@ -59,6 +73,21 @@ class LibrariesIT {
                                 + " A record that gains a field keeps its released constructor beside the new one",
                         release)
                 .isEmpty();
+    }
+
+    private static Path compile(Path source, Path classes) {
+        var printed = new StringWriter();
+        var out = new PrintWriter(printed);
+        String library = ClassPath.of(SnapshotFile.class).toString();
+        int exit = ToolProvider.findFirst("javac")
+                .orElseThrow()
+                .run(out, out, "-proc:none", "-cp", library, "-d", classes.toString(), source.toString());
+        assertThat(exit).as("%s does not compile any more: %s", source, printed).isZero();
+        return classes;
+    }
+
+    private static Map<String, Set<String>> membersOf(Release release) {
+        return members(Release.text(release.file("java/types.txt")));
     }
 
     /** Returns the output of {@code javap -public} for types that may be missing. */

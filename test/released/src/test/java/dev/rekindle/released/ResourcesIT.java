@@ -22,13 +22,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Applies resources written for a release to an API server with the current CRDs and policies. */
 @ApiServer
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ResourcesIT {
     private static final Path CONFIG = Path.of("..", "..", "config");
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -42,7 +44,7 @@ class ResourcesIT {
             "EtcdRestoreDrill", EtcdRestoreDrill.class);
 
     @TempDir
-    private Path work;
+    private static Path work;
 
     private final KubernetesApi api;
 
@@ -50,7 +52,7 @@ class ResourcesIT {
         this.api = api;
     }
 
-    @BeforeEach
+    @BeforeAll
     void install() {
         kubectl("apply", "--server-side", "-k", CONFIG.resolve("crd").toString())
                 .orFail();
@@ -69,6 +71,7 @@ class ResourcesIT {
                         .err()
                         .contains("are set by Rekindle"));
         kubectl("create", "namespace", "rekindle-system");
+        remove();
     }
 
     /** The next release has resources of the same names. */
