@@ -56,12 +56,15 @@
     </tests.junit>
     <!-- JVMs that share a module's *IT classes. Most of such a test is waiting for etcd, disks and timeouts. -->
     <tests.forks>2</tests.forks>
-    <!-- Foreign functions are for renameat2 and getrusage. The heap is small on purpose: a parser that needs more is a bug. hack/test reads this line. -->
-    <tests.jvm>-Xmx768m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true</tests.jvm>
+    <!-- Foreign functions are for renameat2 and getrusage. The heap is small on purpose: a parser that needs more is a bug.
+         Huge pages save CPU time, and only Linux knows their option. hack/test reads this line. -->
+    <tests.jvm>-Xmx768m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true</tests.jvm>
     <!-- hack/test sets it to run `mvn test` beside other tests, whose classes must not change. -->
     <tests.compile.skip>${maven.test.skip}</tests.compile.skip>
     <!-- Further options for the tests' Java, such as a configuration of its logging. -->
     <tests.java></tests.java>
+    <!-- hack/test sets it to JaCoCo's agent when it measures coverage. -->
+    <tests.agent></tests.agent>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time makes two builds of one commit byte-equal. -->
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
@@ -87,6 +90,7 @@
     <guava.version>33.6.0-jre</guava.version>
     <grpc.version>1.85.1</grpc.version>
     <jackson.version>2.22.4</jackson.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jmh.version>1.37</jmh.version>
@@ -679,8 +683,9 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <!-- A *Test needs nothing but the JDK. The fixtures refuse to start a process, and no program, tool or snapshot can be found. -->
-            <argLine>${tests.jvm} -XX:TieredStopAtLevel=1 -Dtests.unit=true ${tests.java}</argLine>
+            <!-- A *Test needs nothing but the JDK. The fixtures refuse to start a process, and no program, tool or snapshot can be found.
+                 Without C2, an RSA key of the default size takes many seconds. -->
+            <argLine>${tests.jvm} -XX:TieredStopAtLevel=1 -Djdk.security.defaultKeySize=RSA:2048 -Dtests.unit=true ${tests.java} ${tests.agent}</argLine>
             <environmentVariables>
               <PATH>${project.build.directory}/only-an-IT-has-programs</PATH>
               <REKINDLE_CACHE>${project.build.directory}/only-an-IT-has-tools</REKINDLE_CACHE>

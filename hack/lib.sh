@@ -13,7 +13,9 @@ export REKINDLE_CACHE
 [[ :$PATH: == *:/usr/sbin:* ]] || PATH=$PATH:/usr/sbin:/sbin
 # REKINDLE_CHECK_ONLY=1 ends a script after its checks. What it runs in order to check does not inherit that.
 CHECK_ONLY=${REKINDLE_CHECK_ONLY:-} WORK_BEGUN='' NEEDED_TOOLS=''
-unset REKINDLE_CHECK_ONLY
+# shellcheck disable=SC2034 # the scripts of tests write their results there, but not the scripts that their tests run
+GIVEN_RESULTS=${REKINDLE_RESULTS:-}
+unset REKINDLE_CHECK_ONLY REKINDLE_RESULTS
 
 # Prints one line on stderr, so that a script's stdout stays its result.
 say() { printf '%s\n' "$*" >&2; }

@@ -34,7 +34,7 @@ known_work() { # RESULTS
   {
     for name in $(running_phases); do echo "$name $((now - $(date -r "$REKINDLE_PHASES/$name" +%s)))"; done
     ended_steps "$1" | cut -d' ' -f3
-    # A class never ends if the sample has none of its tests.
+    # A class never ends if the tier has none of its tests.
     while read -r _ name _ classes; do [ ! -e "$1/$name/exit" ] || tr ' ' '\n' <<<"$classes"; done <"$1/plan"
   } | awk -v known="$KNOWN_SECONDS" '
     FILENAME == known { wall[$3] = $1; cost[$3] = $2; next }
@@ -73,10 +73,8 @@ print_phases() { # WALL CPU_AT_START
     }' >&2
 }
 
-# Prints KNOWN_SECONDS with the figures of this run. It keeps the tools that were cached, and the classes outside the sample.
+# Prints KNOWN_SECONDS with the figures of this run's steps.
 new_known_seconds() { # RESULTS
-  ended_steps "$1" | awk -v known="$KNOWN_SECONDS" '
-    FILENAME == known || FILENAME == "-" { if (FILENAME == known || $1 >= 2) line[$3] = $0; next }
-    { step[$1] }
-    END { for (name in line) if (name in step || name ~ /^tool-/) print line[name] }' "$KNOWN_SECONDS" - "$1/steps" | sort -k3
+  ended_steps "$1" | awk 'NF == 1 { step[$1] } NF == 3 && (FILENAME != "-" || $3 in step && $1 >= 2) { line[$3] = $0 } END { for (name in line) print line[name] }' \
+    "$1/steps" "$KNOWN_SECONDS" - | sort -k3
 }

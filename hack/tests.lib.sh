@@ -8,6 +8,7 @@
 COMPILED=$REKINDLE_ROOT/target/compiled
 KNOWN_SECONDS=$REKINDLE_ROOT/hack/test.d/seconds # "wall CPU name" of the phases, and of the classes that take two seconds or more
 GROUP_SECONDS=500                                # the target duration of a group
+SHORT_LIVED_JVM="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -XX:ReservedCodeCacheSize=240m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${MAVEN_OPTS:-}" # Maven ends before C2 pays
 
 # The directories of all modules, in the order of their dependencies.
 modules() { sed -n 's|^ *<module>\(.*\)</module>|\1|p' "$REKINDLE_ROOT/pom.xml"; }
@@ -40,7 +41,7 @@ compile_tests() {
   touch "$COMPILED.begun"
   say "compiling all modules; Maven's output is in ${log#"$REKINDLE_ROOT/"}"
   # The SBOMs are for hack/images, which must not run Maven while tests run.
-  if ! mvn_here -B --fail-at-end package dependency:build-classpath org.cyclonedx:cyclonedx-maven-plugin:makeBom -DskipTests \
+  if ! MAVEN_OPTS=$SHORT_LIVED_JVM mvn_here -B --fail-at-end package dependency:build-classpath org.cyclonedx:cyclonedx-maven-plugin:makeBom -DskipTests \
     -Dmdep.outputFile=target/test.classpath >"$log" 2>&1; then
     grep -E '^\[WARNING\].*\.java|^\[ERROR\]|SKIPPED$' "$log" | awk 'NR <= 60' >&2
     return 1
@@ -74,6 +75,9 @@ test_classes() { # [MODULE...]
       awk -v module="$module" 'FILENAME != "-" { known[$3] = $1; next } { print ($1 in known ? known[$1] : 1), module, $1 }' "$KNOWN_SECONDS" -
   done
 }
+
+# Prints a word, and if it is a module, the patterns of its tests in other modules.
+tests_of() { awk -v word="$1" 'BEGIN { print word } $1 == word { for (i = 2; i <= NF; i++) print $i }' "$REKINDLE_ROOT/hack/test.d/modules"; }
 
 # Filters the classes on stdin by module, or by class name with wildcards and an optional #method.
 asked_for() { # [WORD...]
@@ -170,8 +174,8 @@ run_junit() { # DIRECTORY MODULE CLASS... -- JUNIT_OPTION...
   [ -n "$some" ] || methods=()
   cd "$REKINDLE_ROOT/$module" || return
   read -r -a java <<<"$(pom_property tests.jvm) $(sed -n 's|.*<tests.java>\(.*\)</tests.java>.*|\1|p' pom.xml) ${TESTS_JAVA:-}"
-  timeout --foreground --kill-after=30 "${TESTS_LIMIT:-45m}" "$JAVA_HOME/bin/java" "${java[@]}" -Dtests.costs="$group/costs" \
-    -cp "$PWD/target/test-classes:$PWD/target/classes:$(cat target/test.classpath)" \
+  timeout --foreground --kill-after=30 "${TESTS_LIMIT:-45m}" "$JAVA_HOME/bin/java" "${java[@]}" ${TESTS_AGENT:+"$TESTS_AGENT"} -Dtests.costs="$group/costs" \
+    -Dtests.inventory="$group/inventory" -cp "$PWD/target/test-classes:$PWD/target/classes:$(cat target/test.classpath)" \
     org.junit.platform.console.ConsoleLauncher execute --disable-banner --disable-ansi-colors --details=none --reports-dir="$group" \
     --redirect-stdout="$group/printed" --redirect-stderr="$group/printed.errors" --include-classname='.*' \
     --config=junit.jupiter.execution.timeout.default="${TESTS_TIMEOUT:-10 m}" --config=junit.jupiter.execution.timeout.threaddump.enabled=true \

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rekindle.api.crd.GeneratedCrds;
 import dev.rekindle.testing.Await;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the samples and the CRDs on a real API server. */
 @ApiServer
-@Sampled(oneIn = 2)
 class SamplesIT {
     private ResourceServer server;
 

@@ -20,7 +20,6 @@ import dev.rekindle.testing.EtcdMember;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
-import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +34,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests member selection and mismatch detection in multi-member clusters. */
-@Sampled(oneIn = 4)
 class ClusterBackupIT {
     private static final String TARGET = "the-value-in-which-a-bit-will-flip";
 

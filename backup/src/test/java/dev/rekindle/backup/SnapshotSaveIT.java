@@ -21,7 +21,6 @@ import dev.rekindle.testing.EtcdApi;
 import dev.rekindle.testing.EtcdBinary;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TestCertificates;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFaultProxy;
@@ -44,7 +43,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests a single member: the snapshot matches etcd, and a failure leaves no files. */
-@Sampled(oneIn = 4)
 class SnapshotSaveIT {
     static final ConnectionOptions PATIENT =
             ConnectionOptions.DEFAULTS.withTimeouts(Duration.ofSeconds(30), Duration.ofMinutes(1));

@@ -4,6 +4,7 @@ import static dev.rekindle.bbolt.BboltImage.bucket;
 import static dev.rekindle.bbolt.BboltImage.entry;
 import static dev.rekindle.bbolt.BboltImage.inline;
 
+import dev.rekindle.testing.Seed;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ class MutationTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void rejectsOrFinishesReadingDamagedFiles(long seed) {
-        var random = new Random(seed);
+        var random = new Random(Seed.of(seed));
         byte[] valid = valid();
 
         for (int round = 0; round < ROUNDS; round++) {

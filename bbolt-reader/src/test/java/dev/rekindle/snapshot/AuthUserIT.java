@@ -10,7 +10,6 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdctl;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TxnOperation;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -25,7 +24,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Looks up one user among many in real snapshots, with few page reads, and also from a stream. */
-@Sampled(oneIn = 8)
 class AuthUserIT {
     private static final int USERS = 400;
     private static final int KEYS = 20_000;

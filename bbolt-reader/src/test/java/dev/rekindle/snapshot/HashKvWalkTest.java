@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.bbolt.BboltImage;
+import dev.rekindle.testing.Seed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ class HashKvWalkTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void followsTheRulesAtEveryRevisionAndCompaction(long seed) throws Exception {
-        var random = new Random(seed);
+        var random = new Random(Seed.of(seed));
         List<History> history = history(random, 60, 1 + random.nextInt(6));
 
         try (var file = SnapshotFile.open(image(history, -1, -1))) {
@@ -49,7 +50,7 @@ class HashKvWalkTest {
     @ParameterizedTest
     @ValueSource(longs = {11, 12, 13, 14})
     void returnsSameHashAfterCompaction(long seed) throws Exception {
-        var random = new Random(seed);
+        var random = new Random(Seed.of(seed));
         List<History> whole = history(random, 60, 4);
         int finished = 5 + random.nextInt(15);
         List<History> compacted = compact(whole, finished);

@@ -10,6 +10,7 @@ import dev.rekindle.bbolt.BboltImage;
 import dev.rekindle.bbolt.BboltImage.Entry;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.bbolt.SnapshotCorruptException.Kind;
+import dev.rekindle.testing.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ class HostileSchemaTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void readsOrRejectsRandomDamage(long seed) throws IOException {
-        var random = new Random(seed);
+        var random = new Random(Seed.of(seed));
         byte[] sound = keyspace().bytes();
         for (int round = 0; round < 300; round++) {
             byte[] damaged = sound.clone();

@@ -3,6 +3,7 @@ package dev.rekindle.snapshot;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.testing.Seed;
 import java.lang.foreign.MemorySegment;
 import java.util.HashSet;
 import java.util.Random;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class KeySetTest {
     @Test
     void agreesWithASetOfStrings() {
-        var random = new Random(1);
+        var random = new Random(Seed.of(1));
         Set<String> expected = new HashSet<>();
         var actual = new KeySet();
 

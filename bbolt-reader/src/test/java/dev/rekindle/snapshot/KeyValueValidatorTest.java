@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.testing.Seed;
 import java.lang.foreign.MemorySegment;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -22,7 +23,7 @@ class KeyValueValidatorTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void agreesWithTheParser(long seed) {
-        var random = new Random(seed);
+        var random = new Random(Seed.of(seed));
         var fingerprint = new KeyFingerprint();
         var walk = new KeyValueValidator(fingerprint);
         Map<String, List<Long>> fingerprints = new HashMap<>();

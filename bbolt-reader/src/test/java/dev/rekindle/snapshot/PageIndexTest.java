@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.snapshot.BranchIndex.Child;
 import dev.rekindle.snapshot.BranchIndex.KeyForm;
+import dev.rekindle.testing.Seed;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PageIndexTest {
     @Test
     void returnsEveryRecord() {
-        var random = new Random(1);
+        var random = new Random(Seed.of(1));
         var log = new PageIndex();
         Map<Long, PageRecord> expected = new HashMap<>();
         Map<Long, Long> tickets = new HashMap<>();
@@ -62,7 +63,7 @@ class PageIndexTest {
     @ParameterizedTest
     @EnumSource
     void returnsChildrenOfEveryBranch(KeyForm form) {
-        var random = new Random(2);
+        var random = new Random(Seed.of(2));
         var log = new BranchIndex();
         Map<Long, List<Child>> expected = new HashMap<>();
         for (int i = 0; i < 2000; i++) {
@@ -76,7 +77,7 @@ class PageIndexTest {
 
     @Test
     void storesOldVersionsOfABranchInAFewBytesEach() {
-        var random = new Random(3);
+        var random = new Random(Seed.of(3));
         var log = new BranchIndex();
         List<Child> children = children(random, KeyForm.ROWS, 60);
         add(log, KeyForm.ROWS, children);
@@ -100,7 +101,7 @@ class PageIndexTest {
 
     @Test
     void keepsNearlyEqualLeavesInFortyBytesEach() {
-        var random = new Random(4);
+        var random = new Random(Seed.of(4));
         var leaf = new byte[1200];
         random.nextBytes(leaf);
         Map<Long, byte[]> expected = new HashMap<>();

@@ -16,7 +16,6 @@ import dev.rekindle.bbolt.BboltImage.Entry;
 import dev.rekindle.bbolt.Meta;
 import dev.rekindle.bbolt.PageLayout;
 import dev.rekindle.bbolt.SnapshotCorruptException;
-import dev.rekindle.testing.Sampled;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.Test;
  * Measures a scan's memory per page. Pages are generated one at a time and fed only to the page half of the scan, so
  * files can be large.
  */
-@Sampled(oneIn = 8)
 class ScanMemoryIT {
     private static final int PAGE = 4096;
     private static final int ROWS_PER_LEAF = 60;

@@ -6,7 +6,6 @@ import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -46,7 +45,6 @@ class SnapshotDamageIT {
     }
 
     @Test
-    @Sampled(oneIn = 1)
     void rejectsEveryFlippedBit() {
         List<Integer> bits = Sample.oneIn(17)
                 .of(IntStream.range(0, snapshot.length * Byte.SIZE).boxed().toList());

@@ -11,6 +11,7 @@ import dev.rekindle.bbolt.BboltImage;
 import dev.rekindle.bbolt.PageLayout;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.bbolt.StructureCheck;
+import dev.rekindle.testing.Seed;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ class SnapshotScannerMutationTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void rejectsEverythingThatStructureCheckRejects(long seed) throws Exception {
-        var random = new Random(seed);
+        var random = new Random(Seed.of(seed));
         byte[] sound = seed % 2 == 0 ? withFreelistAndNesting() : SnapshotImage.small();
         OptionalLong finished = Scans.scan(sound).compactRevision();
         assertThat(disagreement(sound, finished)).isEmpty();

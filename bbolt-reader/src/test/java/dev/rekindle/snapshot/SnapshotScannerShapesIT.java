@@ -6,7 +6,6 @@ import dev.rekindle.testing.Boltgen;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
 import dev.rekindle.testing.KvHash;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scans real bbolt files in shapes that a local etcd does not produce, and compares with etcdutl. */
-@Sampled(oneIn = 2)
 class SnapshotScannerShapesIT {
     private static final ScanOptions ANY =
             ScanOptions.snapshot().trailer(TrailerPolicy.OPTIONAL).collectingRows(Scans.BUDGET);

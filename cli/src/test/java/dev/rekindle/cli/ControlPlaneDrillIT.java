@@ -10,7 +10,6 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.RunningCommand;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TestCache;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Drills a node's backup whose objects a real API server wrote. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Sampled(oneIn = 3)
 class ControlPlaneDrillIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final String ENCRYPTION = """

@@ -6,7 +6,6 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.RunningCommand;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
  * addresses are replaced.
  */
 @TestInstance(Lifecycle.PER_CLASS)
-@Sampled(oneIn = 4)
 class ExamplesIT {
     private static final String PASSWORD = "correct horse";
     private static final Duration DEADLINE = Duration.ofMinutes(2);

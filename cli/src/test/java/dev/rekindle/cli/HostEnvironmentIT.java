@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.EtcdBinary;
 import dev.rekindle.testing.EtcdProcess;
-import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests name resolution, environment variables and the locale. */
-@Sampled(oneIn = 4)
 class HostEnvironmentIT {
     @TempDir
     private Path directory = Path.of("");

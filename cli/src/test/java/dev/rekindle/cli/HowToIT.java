@@ -7,7 +7,6 @@ import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.TestCertificates;
 import dev.rekindle.testing.store.Minio;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the {@code rekindle} commands of {@code docs/how-to} in order, with real hosts, files and stores in place of the
  * examples.
  */
-@Sampled(oneIn = 8)
 class HowToIT {
     private static final Path PAGES = Path.of("..", "docs", "how-to");
     private static final Pattern COMMAND = Pattern.compile("(rekindle .*)");

@@ -21,8 +21,7 @@ import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
 import dev.rekindle.testing.RunningCommand;
-import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
+import dev.rekindle.testing.Seed;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFaultProxy;
 import dev.rekindle.testing.store.ObjectStore;
@@ -60,7 +59,7 @@ class KeepCrashIT {
     /** An acknowledged write, and all keys as etcd served them at its revision. */
     private record Write(Instant sent, Instant answered, List<EtcdKeyValue> keys) {}
 
-    private final long seed = Long.getLong(Sample.PROPERTY, 0);
+    private final long seed = Seed.of(0);
     private final Random random = new Random(seed);
     private final NavigableMap<Long, Write> writes = new ConcurrentSkipListMap<>();
     private final AtomicInteger attempts = new AtomicInteger();
@@ -74,7 +73,6 @@ class KeepCrashIT {
     }
 
     @Test
-    @Sampled(oneIn = 8)
     void leavesNoSilentGap() throws IOException {
         run(3);
     }

@@ -17,7 +17,6 @@ import dev.rekindle.testing.EtcdBinary;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.RunningCommand;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TestCache;
 import dev.rekindle.testing.TestCertificates;
 import java.io.IOException;
@@ -34,7 +33,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@code rekindle keep} as a process against a real etcd. */
-@Sampled(oneIn = 8)
 class KeepIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int TERMINATED = 143;

@@ -10,7 +10,6 @@ import dev.rekindle.backup.recorder.LogStatus;
 import dev.rekindle.backup.retention.RetentionPolicy;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.RunningCommand;
-import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -66,7 +65,6 @@ class KeepWithAgentIT {
     }
 
     @Test
-    @Sampled(oneIn = 4)
     void startsAndStopsRecordingAndLetsTheLogAgeOut(@TempDir Path directory) throws IOException {
         try (EtcdHosts hosts = EtcdHosts.start(directory, 1)) {
             EtcdHosts.Host host = hosts.host(1);

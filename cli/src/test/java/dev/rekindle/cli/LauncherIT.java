@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code hack/rekindle} with the packaged jars. */
-@Sampled(oneIn = 2)
 class LauncherIT {
     private static final Path SCRIPT =
             Path.of("..", "hack", "rekindle").toAbsolutePath().normalize();

@@ -12,7 +12,6 @@ import dev.rekindle.recovery.controlplane.LocalEtcd;
 import dev.rekindle.recovery.controlplane.NodeRoot;
 import dev.rekindle.recovery.drill.DrillRecorder;
 import dev.rekindle.testing.RunningCommand;
-import dev.rekindle.testing.Sampled;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code rekindle node restore --at} on hosts with a real etcd. */
-@Sampled(oneIn = 4)
 class NodePointInTimeIT {
     @TempDir
     Path directory;

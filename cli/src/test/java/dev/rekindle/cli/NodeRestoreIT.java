@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rekindle.cli.EtcdHosts.Host;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.RunningCommand;
-import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +87,6 @@ class NodeRestoreIT {
     }
 
     @Test
-    @Sampled(oneIn = 2)
     void asksWhichBackupIfTheEmptyEtcdWasBackedUpToo() throws IOException {
         try (EtcdHosts hosts = backedUp(1)) {
             Host host = hosts.host(1);
@@ -157,7 +155,6 @@ class NodeRestoreIT {
     }
 
     @Test
-    @Sampled(oneIn = 2)
     void refusesWhileAQuorumServesAndRejoins() throws IOException {
         try (EtcdHosts hosts = backedUp(3)) {
             Host lost = hosts.host(1);
@@ -175,7 +172,6 @@ class NodeRestoreIT {
     }
 
     @Test
-    @Sampled(oneIn = 4)
     void keepsAnEmptyMemberThatHasJoinedByItself() throws IOException {
         try (EtcdHosts hosts = backedUp(3)) {
             hosts.all().forEach(Host::loseData);
@@ -199,7 +195,6 @@ class NodeRestoreIT {
     }
 
     @Test
-    @Sampled(oneIn = 4)
     void savesASurvivorAndGoesOnAlone() throws IOException {
         try (EtcdHosts hosts = backedUp(3)) {
             Host survivor = hosts.host(1);

@@ -9,7 +9,6 @@ import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.RunningCommand;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.StubScript;
 import java.io.IOException;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests closed pipes, signals and full devices with a real process. */
-@Sampled(oneIn = 8)
 class ProcessIT {
     /** 128 + SIGTERM. */
     private static final int TERMINATED = 143;

@@ -19,8 +19,6 @@ import dev.rekindle.testing.EtcdKeyValue;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.LoopbackPort;
-import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TxnOperation;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,12 +35,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What {@code rekindle recover} writes, keeps and refuses, on an etcd with low limits. */
 @ParameterizedClass
-@MethodSource("versions")
-@Sampled(oneIn = 1)
+@EnumSource(EtcdVersion.class)
 @SuppressWarnings("NullAway.Init") // JUnit sets the static fields before each version.
 class RecoverKeysIT {
     private static final Duration HOUR = Duration.ofHours(1);
@@ -55,10 +52,6 @@ class RecoverKeysIT {
     RecoverKeysIT(EtcdVersion version, @TempDir Path directory) {
         this.version = version;
         this.backup = directory.resolve("backup.db");
-    }
-
-    static List<EtcdVersion> versions() {
-        return Sample.oneIn(4).of(List.of(EtcdVersion.values()));
     }
 
     @BeforeParameterizedClassInvocation

@@ -10,7 +10,6 @@ import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.RunningCommand;
 import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TxnOperation;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFault.Direction;
@@ -97,7 +96,6 @@ class RecoverTenantIT {
     }
 
     @Test
-    @Sampled(oneIn = 2)
     void writesOnceIfAnAnswerIsLost() {
         api.deletePrefix(TENANT);
         try (TcpFaultProxy proxy = proxy().arm(TcpFault.reset(Direction.TO_CLIENT, 3000))) {
@@ -108,7 +106,6 @@ class RecoverTenantIT {
     }
 
     @Test
-    @Sampled(oneIn = 4)
     void readsLargeValuesThatFollowSmallOnes() {
         damage();
         IntStream.range(0, 18).forEach(i -> api.put(TENANT + "new/" + (80 + i), "x".repeat(1 << 20)));
@@ -117,7 +114,6 @@ class RecoverTenantIT {
     }
 
     @Test
-    @Sampled(oneIn = 3)
     void continuesAfterKills() {
         Sample.oneIn(10).of(IntStream.range(0, 20).boxed().toList()).forEach(this::killAndContinue);
     }

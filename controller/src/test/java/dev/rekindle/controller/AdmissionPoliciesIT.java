@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.status.ProblemException;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Test;
 
 /** Which changes to the installed policies count as defects. */
 @ApiServer
-@Sampled(oneIn = 4)
 class AdmissionPoliciesIT {
     private static final String POLICY = "validatingadmissionpolicy";
     private static final String ACCESS = "restore-access.rekindle.dev";

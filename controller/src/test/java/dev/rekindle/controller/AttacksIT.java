@@ -13,7 +13,6 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -53,7 +52,6 @@ import org.junit.jupiter.api.Test;
  * for addresses, and CanaryIT for secrets.
  */
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
-@Sampled(oneIn = 2)
 class AttacksIT {
     private static final PolicyRule EVERYTHING = rule("*", "*", "*");
 

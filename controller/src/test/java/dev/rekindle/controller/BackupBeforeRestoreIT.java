@@ -7,7 +7,6 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.testing.Await;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -99,7 +98,6 @@ class BackupBeforeRestoreIT {
     }
 
     @Test
-    @Sampled(oneIn = 4)
     void stopsTheRestoreOnlyIfItIsRequired() {
         // The last backup names the Secret, and the restore does not need it.
         installation.apply("""

@@ -16,7 +16,6 @@ import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFaultProxy;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -44,7 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The whole controller against a real API server, a real etcd and a real store. */
 @ApiServer
-@Sampled(oneIn = 8)
 class BackupControllerIT {
     private static final int MEBIBYTE = 1 << 20;
 

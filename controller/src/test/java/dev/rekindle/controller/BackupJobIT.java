@@ -10,7 +10,6 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Bytes;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFaultProxy;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -40,7 +39,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests {@code execution: Job} on an API server without nodes. A local process runs what the Job's pod would. */
 @ApiServer
-@Sampled(oneIn = 8)
 class BackupJobIT {
     private static final int MEBIBYTE = 1 << 20;
     private static final Duration SOON = Duration.ofMinutes(3);

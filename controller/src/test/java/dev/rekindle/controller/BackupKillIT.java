@@ -11,8 +11,6 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Bytes;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
 import dev.rekindle.testing.fault.RequestMatch;
@@ -35,11 +33,10 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** Kills the controller during a backup. The next one completes it with one object and one manifest. */
 @ApiServer
-@Sampled(oneIn = 8)
 class BackupKillIT {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final Set<String> WITHOUT_AN_END = Set.of("Interrupted", "CutOff");
@@ -54,7 +51,7 @@ class BackupKillIT {
     private static final int MAY_FAIL = 2;
 
     /** A normal run samples two of these. */
-    private static final List<Named<Scenario>> SCENARIOS = List.of(
+    static final List<Named<Scenario>> SCENARIOS = List.of(
             Named.of("killed while it streams", (test, bucket, _) -> test.killedWhileItStreams(bucket)),
             Named.of(
                     "frozen while it streams, and thawed when another has done its work",
@@ -83,14 +80,6 @@ class BackupKillIT {
         this.api = api;
     }
 
-    static List<Named<Scenario>> some() {
-        return Sample.oneIn(3).of(SCENARIOS);
-    }
-
-    static List<Named<Scenario>> all() {
-        return Sample.ALL.of(SCENARIOS);
-    }
-
     @BeforeEach
     void install(TestNamespace namespace) {
         site = ApiFixture.of(api, namespace);
@@ -106,19 +95,8 @@ class BackupKillIT {
     }
 
     @ParameterizedTest
-    @MethodSource("some")
-    void nextControllerCompletesSampledScenarios(
-            Scenario scenario,
-            @ObjectStore(StoreServer.MINIO) S3Bucket bucket,
-            @ObjectStore(value = StoreServer.MINIO, options = BucketOption.LOCKED_FOR_A_DAY) S3Bucket locked)
-            throws InterruptedException {
-        scenario.play(this, bucket, locked);
-    }
-
-    @Tag("soak")
-    @ParameterizedTest
-    @MethodSource("all")
-    void nextControllerCompletesAllScenarios(
+    @FieldSource("SCENARIOS")
+    void nextControllerCompletesTheBackup(
             Scenario scenario,
             @ObjectStore(StoreServer.MINIO) S3Bucket bucket,
             @ObjectStore(value = StoreServer.MINIO, options = BucketOption.LOCKED_FOR_A_DAY) S3Bucket locked)

@@ -14,7 +14,6 @@ import dev.rekindle.controller.volume.SimulatedVolumeServer;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.gcs.FakeGcs;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -37,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The whole controller records a real etcd. */
 @ApiServer
-@Sampled(oneIn = 4)
 class ContinuousIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);

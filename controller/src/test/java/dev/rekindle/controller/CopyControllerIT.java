@@ -17,7 +17,6 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Bytes;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFaultProxy;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -46,7 +45,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests copies with the whole controller, between two different real stores. */
 @ApiServer
-@Sampled(oneIn = 8)
 class CopyControllerIT {
     private static final int MEBIBYTE = 1 << 20;
 

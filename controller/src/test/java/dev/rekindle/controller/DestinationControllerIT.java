@@ -12,7 +12,6 @@ import dev.rekindle.api.destination.EtcdBackupDestinationStatus.Verdict;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.FaultServer;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a destination's status after a probe of a real store, and the controller's health endpoints. */
 @ApiServer
-@Sampled(oneIn = 8)
 class DestinationControllerIT {
     private static final Duration SOON = Duration.ofMinutes(2);
 

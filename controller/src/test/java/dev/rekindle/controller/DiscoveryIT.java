@@ -20,7 +20,6 @@ import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
 import dev.rekindle.testing.fault.HttpReply;
@@ -50,7 +49,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests discovery of stored backups whose resources are lost. */
 @ApiServer
-@Sampled(oneIn = 8)
 class DiscoveryIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 

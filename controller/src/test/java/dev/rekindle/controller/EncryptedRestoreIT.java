@@ -16,7 +16,6 @@ import dev.rekindle.controller.restore.steps.InstalledApi;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.ExpectedKeyspace;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -47,7 +46,6 @@ import org.junit.jupiter.api.io.TempDir;
  * store.
  */
 @ApiServer
-@Sampled(oneIn = 4)
 class EncryptedRestoreIT {
     private static final PrivateKeys OPERATOR = PrivateKeys.generate();
     private static final PrivateKeys ESCROW = PrivateKeys.generate();

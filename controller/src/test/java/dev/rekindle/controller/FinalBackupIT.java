@@ -10,7 +10,6 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.Test;
  * reported.
  */
 @ApiServer
-@Sampled(oneIn = 2)
 class FinalBackupIT {
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final String CONFIG = Path.of("..", "config", "final-backup").toString();

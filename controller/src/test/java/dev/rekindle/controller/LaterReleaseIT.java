@@ -11,7 +11,6 @@ import dev.rekindle.controller.restore.steps.InstalledApi;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.Test;
 
 /** A controller after a downgrade: definitions and objects have enum values that only a later release knows. */
 @ApiServer
-@Sampled(oneIn = 8)
 class LaterReleaseIT {
     private static final String API = "rekindle.dev/v1alpha1";
     private static final Duration PATIENCE = Duration.ofMinutes(2);

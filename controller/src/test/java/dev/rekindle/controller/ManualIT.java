@@ -10,7 +10,6 @@ import dev.rekindle.controller.SimulatedStatefulSet.Owner;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.Test;
 
 /** Runs commands from the backup and restore guides, and from status messages, as users paste them. */
 @ApiServer
-@Sampled(oneIn = 8)
 class ManualIT {
     private static final Path PAGES = Path.of("..", "docs", "how-to");
     private static final Pattern WAIT = Pattern.compile("(?s)kubectl [^\\n]* wait .*?--timeout=0");

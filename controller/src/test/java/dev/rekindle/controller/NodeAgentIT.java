@@ -42,7 +42,6 @@ import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -82,7 +81,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a node's agent with its real rights and policies. The test takes the backups in place of {@code keep}. */
 @ApiServer
-@Sampled(oneIn = 2)
 class NodeAgentIT {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final String NODES = ControlPlaneNames.NAMESPACE;

@@ -13,7 +13,6 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.Test;
 
 /** There is no leader election, so two controllers at once must do the work of one. */
 @ApiServer
-@Sampled(oneIn = 4)
 class TwoControllersIT {
     private static final Duration SOON = Duration.ofMinutes(2);
 

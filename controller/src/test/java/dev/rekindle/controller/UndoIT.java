@@ -10,7 +10,6 @@ import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.restore.UndoReport;
 import dev.rekindle.testing.EtcdProcess;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Undoes restores and deletes their archives, with the real init container, real data and a real etcd. */
 @ApiServer
-@Sampled(oneIn = 8)
 class UndoIT {
     private static final String KEY = "written after the backup";
 

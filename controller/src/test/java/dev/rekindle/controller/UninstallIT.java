@@ -8,7 +8,6 @@ import dev.rekindle.controller.SimulatedStatefulSet.Owner;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.Test;
  * Deletes all resources with the documented command while the controller runs. No finalizer has to be removed manually.
  */
 @ApiServer
-@Sampled(oneIn = 8)
 class UninstallIT {
     private static final Path PAGE = Path.of("..", "docs", "how-to", "upgrade.md");
     private static final String SOURCE = "{statefulSet: {name: etcd}}";

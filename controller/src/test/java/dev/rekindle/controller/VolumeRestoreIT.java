@@ -13,7 +13,6 @@ import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.ExpectedKeyspace;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -37,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests backup, restore and deletion with a volume destination. */
 @ApiServer
-@Sampled(oneIn = 2)
 class VolumeRestoreIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

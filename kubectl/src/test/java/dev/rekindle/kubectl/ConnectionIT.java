@@ -9,7 +9,6 @@ import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.LoopbackPort;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.StubScript;
 import dev.rekindle.testing.TestCa;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -36,7 +35,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests kubeconfigs and logins, and the message and exit code for bad input. */
 @ApiServer
-@Sampled(oneIn = 2)
 class ConnectionIT {
     @TempDir
     Path directory;
@@ -229,7 +227,6 @@ class ConnectionIT {
     }
 
     @Test
-    @Sampled(oneIn = 4)
     void logsInWithCertificateOfProgram() throws IOException {
         logIn(new ObjectMapper()
                         .createObjectNode()

@@ -10,7 +10,6 @@ import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.LoopbackPort;
 import dev.rekindle.testing.PrivateMount;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.StubScript;
 import dev.rekindle.testing.TestCa;
 import dev.rekindle.testing.TestCache;
@@ -42,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs kubectl and the plugin with the same kubeconfig and variables, and prints a table row for each pair. */
 @ApiServer
-@Sampled(oneIn = 4)
 class KubectlParityIT {
     private static final String WORKS = "";
     private static final String LOGIN = "anna:s3cret@:/+";

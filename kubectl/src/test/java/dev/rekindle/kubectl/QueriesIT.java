@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.api.policy.EtcdBackupPolicy;
 import dev.rekindle.testing.CommandResult;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests {@code status}, {@code list} and {@code destinations}. */
 @ApiServer
-@Sampled(oneIn = 4)
 class QueriesIT {
     private PluginFixture plugin;
     private Reports reports;

@@ -8,6 +8,7 @@ import dev.rekindle.localize.datadir.KeptData;
 import dev.rekindle.localize.datadir.OldData;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.restore.CrashScenario;
+import dev.rekindle.testing.RunningCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -267,8 +268,9 @@ class RestoreLocalizeIT {
                 "--name=m1",
                 "--data-dir",
                 directory.resolve("data").toString()));
-        ProcessBuilder builder =
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+        ProcessBuilder builder = new ProcessBuilder(RunningCommand.withCoverage(command))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
         builder.environment().putAll(environment);
         return new Run(builder.start(), output, log);
     }

@@ -8,6 +8,7 @@ import dev.rekindle.common.json.JsonReader;
 import dev.rekindle.localize.decode.ReferenceEncoder;
 import dev.rekindle.localize.source.HttpLimits;
 import dev.rekindle.testing.EtcdProcess;
+import dev.rekindle.testing.RunningCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -164,7 +165,7 @@ class SnapshotTrialIT {
                     "dev.rekindle.localize.RestoreLocalize",
                     "--role=Trial",
                     "--ticket-dir=" + ticket));
-            Process process = new ProcessBuilder(command)
+            Process process = new ProcessBuilder(RunningCommand.withCoverage(command))
                     .directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())

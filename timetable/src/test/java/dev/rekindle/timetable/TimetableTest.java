@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.rekindle.testing.ReferenceCron;
 import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
+import dev.rekindle.testing.Seed;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests run times, especially around daylight saving transitions. */
 class TimetableTest {
-    private static final long SEED = 20261127;
+    private static final long SEED = Seed.of(20261127);
     private static final int SCHEDULES = 60;
 
     @ParameterizedTest
@@ -45,7 +45,6 @@ class TimetableTest {
         "Asia/Kathmandu, 2026-03-28T20:00:00Z",
         "UTC, 2028-02-28T12:00:00Z"
     })
-    @Sampled(oneIn = 1)
     void matchesCronSemanticsMinuteByMinute(String zone, Instant start) {
         var random = new Random(SEED);
         Instant end = start.plus(Duration.ofHours(40));

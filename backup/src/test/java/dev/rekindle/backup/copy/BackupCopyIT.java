@@ -28,7 +28,6 @@ import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Sampled(oneIn = 2)
 class BackupCopyIT {
     private static final Instant TIME = Instant.parse("2026-11-16T02:00:00Z");
     private static final BackupKeys TARGET = BackupKeys.of(new ObjectPrefix("copies/"), "ns", "main", "daily", TIME);

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rekindle.backup.encoding.EncodingException.Reason;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.StoredEncoding;
+import dev.rekindle.testing.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -84,7 +85,7 @@ class DecodingTest {
         for (ObjectEncoding encoding : new ObjectEncoding[] {ENCRYPTED, COMPRESSED, COMPRESSED_AND_ENCRYPTED}) {
             EncodedObject object = EncodedObject.of(PLAIN, encoding);
             byte[] bytes = object.bytes();
-            var random = new SplittableRandom(7);
+            var random = new SplittableRandom(Seed.of(7));
             for (int i = 0; i < 8; i++) {
                 byte[] flipped = bytes.clone();
                 // Skip the first member's header, which gzip checks only in part.

@@ -7,7 +7,6 @@ import com.google.protobuf.ByteString;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +15,6 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Sampled(oneIn = 2)
 class EtcdConnectionIT {
     private static final ByteString KEY = utf8("a/1");
 

@@ -8,7 +8,6 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.LoopbackPort;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TestCa.PemPair;
 import dev.rekindle.testing.TestCertificates;
 import java.io.IOException;
@@ -27,7 +26,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the kind and message of common failures against a real etcd. */
-@Sampled(oneIn = 4)
 class EtcdErrorsIT {
     private static final ConnectionOptions PLAIN =
             ConnectionOptions.DEFAULTS.withTimeouts(Duration.ofSeconds(30), Duration.ofMinutes(1));

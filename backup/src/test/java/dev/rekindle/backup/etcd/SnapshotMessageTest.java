@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
+import dev.rekindle.testing.Seed;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.SnapshotResponse;
 import java.io.ByteArrayInputStream;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SnapshotMessageTest {
     @Test
     void readsWhatProtobufWrites() throws IOException {
-        var random = new Random(7);
+        var random = new Random(Seed.of(7));
         for (int i = 0; i < 500; i++) {
             byte[] blob = new byte[random.nextInt(40_000)];
             random.nextBytes(blob);

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFault.Direction;
 import dev.rekindle.testing.fault.TcpFaultProxy;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Sampled(oneIn = 4)
 class SnapshotStreamIT {
     private static final Duration DEADLINE = Duration.ofMinutes(1);
     private static final StreamLimits PATIENT = new StreamLimits(Duration.ofMinutes(5), DEADLINE, 8);

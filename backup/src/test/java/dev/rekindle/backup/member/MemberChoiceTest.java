@@ -8,6 +8,7 @@ import dev.rekindle.backup.etcd.EtcdMember.Role;
 import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.member.MemberView.Observation;
 import dev.rekindle.backup.member.MemberView.Origin;
+import dev.rekindle.testing.Seed;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -114,7 +115,7 @@ class MemberChoiceTest {
     @Test
     void neverSelectsIneligibleMemberInRandomTopologies() {
         for (long seed = 0; seed < 20_000; seed++) {
-            var random = new Random(seed);
+            var random = new Random(Seed.of(seed));
             var members = new ArrayList<MemberView>();
             var alarms = new ArrayList<>(random.nextBoolean() ? List.of(WITHOUT_MEMBER_ID) : List.of());
             var fit = new ArrayList<Long>();

@@ -12,8 +12,6 @@ import dev.rekindle.testing.Bytes;
 import dev.rekindle.testing.EtcdBinary;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TxnOperation;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFaultProxy;
@@ -38,21 +36,15 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The log has exactly the rows of etcd, or a gap. */
-@Sampled(oneIn = 6)
 class RecordedRowsIT {
     @TempDir
     Path directory;
 
-    static List<EtcdVersion> versions() {
-        return Sample.oneIn(4).of(List.of(EtcdVersion.values()));
-    }
-
     @ParameterizedTest
-    @MethodSource("versions")
-    @Sampled(oneIn = 1)
+    @EnumSource
     void recordsRowsLiveAndCatchingUp(EtcdVersion version) throws IOException {
         try (EtcdProcess etcd = EtcdProcess.of(version).start();
                 var recorded = new RecordedEtcd(directory, etcd.clientUrl())) {
@@ -72,7 +64,7 @@ class RecordedRowsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("versions")
+    @EnumSource
     void continuesAfterCompactionAtTheLastRevisionButNotAtTheNext(EtcdVersion version) throws IOException {
         try (EtcdProcess etcd = EtcdProcess.of(version).start();
                 var recorded = new RecordedEtcd(directory, etcd.clientUrl())) {
@@ -102,7 +94,7 @@ class RecordedRowsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("versions")
+    @EnumSource
     void storesCheckpointsAlsoAfterARestart(EtcdVersion version) throws IOException {
         try (EtcdProcess etcd = EtcdProcess.of(version).start();
                 var recorded = new RecordedEtcd(directory, etcd.clientUrl())) {

@@ -20,7 +20,6 @@ import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
 import dev.rekindle.testing.MemberPlan;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TestCertificates;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFaultProxy;
@@ -40,7 +39,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The recorder reports each fault of etcd, the store or its clock, and goes on afterwards. */
-@Sampled(oneIn = 6)
 class RecorderFaultsIT {
     @TempDir
     Path directory;

@@ -11,8 +11,7 @@ import dev.rekindle.testing.EtcdApi;
 import dev.rekindle.testing.EtcdKeyValue;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
+import dev.rekindle.testing.Seed;
 import dev.rekindle.testing.TxnOperation;
 import java.io.IOException;
 import java.net.URI;
@@ -47,10 +46,9 @@ class ReplayPropertyIT {
     private Path directory;
 
     @Test
-    @Sampled(oneIn = 3)
     void restoredEtcdEqualsTheOriginal() throws Exception {
-        for (EtcdVersion version : Sample.oneIn(4).of(List.of(EtcdVersion.values()))) {
-            check(version, Long.getLong("tests.seed", version.minor().hashCode()));
+        for (EtcdVersion version : EtcdVersion.values()) {
+            check(version, version.minor().hashCode());
         }
     }
 
@@ -64,7 +62,7 @@ class ReplayPropertyIT {
     }
 
     private void check(EtcdVersion version, long seed) throws Exception {
-        var random = new Random(seed);
+        var random = new Random(Seed.of(seed));
         try (EtcdProcess etcd = EtcdProcess.of(version).start();
                 var source = new LoggedEtcd(etcd, directory.resolve(version.minor() + "-" + seed))) {
             Map<Long, List<EtcdKeyValue>> states = record(source, random);
@@ -75,7 +73,7 @@ class ReplayPropertyIT {
                 source.boot(source.built(), target, Objects.requireNonNull(states.get(target)), _ -> {});
             }
         } catch (IOException | RuntimeException | AssertionError e) {
-            throw new AssertionError(version + " with -Dtests.seed=" + seed, e);
+            throw new AssertionError(version + ", seed " + seed, e);
         }
     }
 

@@ -21,8 +21,6 @@ import dev.rekindle.testing.EtcdKeyValue;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
-import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TxnOperation;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -65,9 +63,8 @@ class SnapshotBuilderIT {
     }
 
     @Test
-    @Sampled(oneIn = 2)
     void restoresTheBaseDeletionsAndAnEmptyKeyspaceOfANeverCompactedEtcd() throws IOException {
-        for (EtcdVersion version : Sample.oneIn(3).of(List.of(EtcdVersion.values()))) {
+        for (EtcdVersion version : EtcdVersion.values()) {
             try (EtcdProcess etcd = EtcdProcess.of(version).start();
                     var fresh = new LoggedEtcd(etcd, source.newPath())) {
                 var targets = new ArrayList<>(List.of(fresh.backUp()));
@@ -94,7 +91,6 @@ class SnapshotBuilderIT {
     }
 
     @Test
-    @Sampled(oneIn = 4)
     void membersAgreeOnTheNextWriteIfOneRestartsFirst() throws IOException {
         List.of("/a", "/a", "/b", "/c").forEach(key -> api.put(key, "old"));
         source.backUp();
@@ -120,7 +116,6 @@ class SnapshotBuilderIT {
     }
 
     @Test
-    @Sampled(oneIn = 4)
     void finishesTheCompactionOfItsBase() throws IOException {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6)
                         .flags("--compaction-batch-limit=2", "--compaction-sleep-interval=1h")
@@ -144,7 +139,6 @@ class SnapshotBuilderIT {
     }
 
     @Test
-    @Sampled(oneIn = 2)
     void fitsTheQuotaWithoutAnyCheckpoint() throws IOException {
         long base = source.backUp();
         for (int round = 0; round < 12; round++) {
@@ -168,7 +162,6 @@ class SnapshotBuilderIT {
     }
 
     @Test
-    @Sampled(oneIn = 3)
     void restoresLeasesThatExpire() throws IOException {
         Duration hour = Duration.ofHours(1);
         List.of(1L, 2L).forEach(id -> api.leases().grant(hour, id));

@@ -9,7 +9,6 @@ import dev.rekindle.backup.retention.RetentionPlan.PlannedEntry;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,7 +22,6 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Checks invariant I7 over 100,000 seeded histories, independently of the planner's implementation. */
-@Sampled(oneIn = 1)
 class RetentionPropertyTest {
     private static final List<Long> SEEDS =
             Sample.oneIn(20).of(LongStream.range(0, 100_000).boxed().toList());

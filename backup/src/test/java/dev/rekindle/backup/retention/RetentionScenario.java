@@ -8,6 +8,7 @@ import dev.rekindle.backup.retention.RetentionPolicy.Keep;
 import dev.rekindle.backup.retention.RetentionPolicy.Limits;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectVersion;
+import dev.rekindle.testing.Seed;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -43,7 +44,7 @@ record RetentionScenario(
             new BackupState.Foreign());
 
     static RetentionScenario of(long seed) {
-        var random = new Random(seed);
+        var random = new Random(Seed.of(seed));
         var entries = new ArrayList<CatalogueEntry>();
         int count = random.nextInt(14);
         int spreadHours = 1 + random.nextInt(random.nextBoolean() ? 100 : 3000);

@@ -11,7 +11,6 @@ import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.testing.PrivateMount;
-import dev.rekindle.testing.Sampled;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests spooling for a file store that is fast, slow, stalled or failing. */
-@Sampled(oneIn = 4)
 class SpooledUploadIT {
     private static final ObjectKey KEY = new ObjectKey("a.db");
     private static final int MIB = 1 << 20;

@@ -18,7 +18,6 @@ import dev.rekindle.recovery.drill.UserSnapshotFile;
 import dev.rekindle.recovery.drill.UserSnapshotScenario;
 import dev.rekindle.recovery.drill.Workload;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +29,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs drills against a real etcd. */
-@Sampled(oneIn = 2)
 class DrillIT {
     private static final DrillCluster.WorkloadSpec WORKLOAD = new DrillCluster.WorkloadSpec(300, 7);
 

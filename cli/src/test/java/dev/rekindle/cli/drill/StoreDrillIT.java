@@ -7,7 +7,6 @@ import dev.rekindle.cli.CommandLineRun;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.LoopbackPort;
-import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs drills against real stores and checks their contents directly afterwards. */
-@Sampled(oneIn = 8)
 class StoreDrillIT {
     private static final byte[] FOREIGN = "somebody else's".getBytes(StandardCharsets.UTF_8);
 

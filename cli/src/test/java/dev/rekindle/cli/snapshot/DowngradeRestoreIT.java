@@ -7,7 +7,6 @@ import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.KvHash;
 import dev.rekindle.testing.PreparedSnapshot;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Restores snapshots to an older etcd. Rekindle must refuse exactly those that etcd refuses. */
-@Sampled(oneIn = 4)
 class DowngradeRestoreIT {
     private static final long NEWEST = 0;
 

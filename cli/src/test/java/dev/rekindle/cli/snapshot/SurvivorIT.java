@@ -9,7 +9,6 @@ import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
-import dev.rekindle.testing.Sampled;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two of three members are permanently lost, and the third has every acknowledged write. */
-@Sampled(oneIn = 4)
 class SurvivorIT {
     private static final int KEYS = 300;
 

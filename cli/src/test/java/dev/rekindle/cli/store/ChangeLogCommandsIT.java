@@ -23,7 +23,6 @@ import dev.rekindle.testing.EtcdKeyValue;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
-import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -228,7 +227,6 @@ class ChangeLogCommandsIT {
 
     @ParameterizedTest
     @EnumSource(names = {"S3", "GCS"})
-    @Sampled(oneIn = 2)
     void opensABucketForARecovery(StoreFixture.Kind kind) throws Exception {
         String bucket = StoreFixture.of(kind, directory).url();
         copy(bucket);
@@ -255,7 +253,6 @@ class ChangeLogCommandsIT {
 
     @ParameterizedTest
     @EnumSource(names = {"S3", "GCS"})
-    @Sampled(oneIn = 2)
     void restoresFromACopyInABucket(StoreFixture.Kind kind) throws IOException {
         String bucket = StoreFixture.of(kind, directory).url();
 

@@ -9,7 +9,6 @@ import dev.rekindle.cli.drill.StoreFixture;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Lzw;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.store.Minio;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -36,7 +35,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests snapshots with the names and compression that other tools use, according to their source code. */
 @TestInstance(Lifecycle.PER_CLASS)
-@Sampled(oneIn = 2)
 class OtherToolsIT {
     private static final int KEYS = 50;
 

@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.cli.CommandLineRun;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.ConnectionEnd;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
@@ -35,14 +33,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Backups and restores over each S3 service, with no option but the endpoint. Each test makes one row of the table in {@code docs/how-to/stores.md}, and
  * writes it there with {@code -Drekindle.docs=write}.
  */
-@Sampled(oneIn = 4)
 class S3ServicesIT {
     private static final Path PAGE = Path.of("..", "docs", "how-to", "stores.md");
     private static final int MEGABYTES = 20;
@@ -72,23 +68,12 @@ class S3ServicesIT {
         large.close();
     }
 
-    static List<S3Profile> someProfiles() {
-        return Sample.oneIn(3).of(List.of(S3Profile.values()));
-    }
-
     @ParameterizedTest
-    @MethodSource("someProfiles")
+    @EnumSource
     void worksWithProfile(S3Profile profile) throws IOException {
         try (FaultServer service = profile.start()) {
             check(profile.link() + ", scripted", Minio.shared(), service);
         }
-    }
-
-    @Tag("soak")
-    @ParameterizedTest
-    @EnumSource
-    void worksWithEveryProfile(S3Profile profile) throws IOException {
-        worksWithProfile(profile);
     }
 
     @Tag("soak")

@@ -3,6 +3,7 @@ package dev.rekindle.cli.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rekindle.testing.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,7 @@ class PrintableTest {
 
     @Test
     void roundTripsRandomBytes() {
-        var random = new Random(7);
+        var random = new Random(Seed.of(7));
         for (int i = 0; i < 5000; i++) {
             byte[] bytes = new byte[random.nextInt(40)];
             random.nextBytes(bytes);

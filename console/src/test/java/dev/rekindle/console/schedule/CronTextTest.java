@@ -2,6 +2,7 @@ package dev.rekindle.console.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.testing.Seed;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -37,7 +38,7 @@ class CronTextTest {
     /** A schedule in the cluster may hold any text, and must not break the overview. */
     @Test
     void describesAnyText() {
-        var random = new Random(24);
+        var random = new Random(Seed.of(24));
         List<String> parts =
                 List.of("*", "?", "/", "-", ",", "0", "7", "13", "999", "mon", "JAN", "x", "@", "TZ=", "٣");
         for (int sample = 0; sample < 20_000; sample++) {

@@ -3,11 +3,8 @@ package dev.rekindle.controller.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.rekindle.testing.Command;
-import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TemporaryDirectory;
 import dev.rekindle.testing.TestCache;
 import java.io.IOException;
@@ -21,11 +18,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the shipped alerts and dashboard with {@code promtool}. */
-@Sampled(oneIn = 2)
 class AlertsIT {
     private static final Path DOCS = Path.of("..", "docs");
     private static final String RUNBOOKS = "docs/";
@@ -46,27 +41,15 @@ class AlertsIT {
         promtool("check", "rules", "--lint=all", "--lint-fatal", rules().toString());
     }
 
-    /** Runs only a sample, because each test evaluates all alerts over hours or days. */
     @Test
-    void sampleOfAlertTestsPasses() throws IOException {
-        runTests(Sample.oneIn(8));
-    }
-
-    @Tag("soak")
-    @Test
-    void allAlertTestsPass() throws IOException {
-        runTests(Sample.ALL);
-    }
-
-    private void runTests(Sample sample) throws IOException {
+    void alertTestsPass() throws IOException {
         rules();
         var arguments = new ArrayList<>(List.of("test", "rules"));
         for (String name : TESTS) {
             JsonNode tests = read(name);
-            List<JsonNode> chosen = sample.of(tests.path("tests").valueStream().toList());
-            assertThat(chosen).isNotEmpty();
+            assertThat(tests.path("tests")).isNotEmpty();
             Path file = directory.path().resolve(Path.of(name).getFileName());
-            yaml.writeValue(file.toFile(), ((ObjectNode) tests).set("tests", yaml.valueToTree(chosen)));
+            yaml.writeValue(file.toFile(), tests);
             arguments.add(file.toString());
         }
         promtool(arguments.toArray(String[]::new));

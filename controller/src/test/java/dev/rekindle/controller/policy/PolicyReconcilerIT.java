@@ -9,7 +9,6 @@ import dev.rekindle.api.policy.EtcdBackupPolicyStatus;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.testing.Await;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ForeignKind;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how a policy manages schedules and respects user changes. */
 @ApiServer
-@Sampled(oneIn = 8)
 class PolicyReconcilerIT {
     private static final String OPTED_OUT =
             "{\"metadata\": {\"annotations\": {\"rekindle.dev/backup\": \"disabled\"}}}";

@@ -7,7 +7,6 @@ import dev.rekindle.api.Condition;
 import dev.rekindle.api.schedule.ScheduledRun;
 import dev.rekindle.controller.ApiFixture;
 import dev.rekindle.controller.schedule.ScheduledBackup.ScheduleLabels;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a schedule after a clock that was hours ahead is corrected. */
 @ApiServer
-@Sampled(oneIn = 4)
 class ClockAheadIT {
     private ScheduleFixture fixture;
 

@@ -9,7 +9,6 @@ import dev.rekindle.api.schedule.RetentionAction;
 import dev.rekindle.api.schedule.RetentionReport;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests retention across several stores, one of which is unreachable. */
 @ApiServer
-@Sampled(oneIn = 4)
 class MultiStoreRetentionIT {
     private static final Duration SOON = Duration.ofMinutes(2);
 

@@ -10,7 +10,6 @@ import dev.rekindle.api.schedule.RetentionReport;
 import dev.rekindle.controller.schedule.RetentionDecisions.BackupsInUse;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** Retention over real backups of a real etcd in a real store. */
 @ApiServer
-@Sampled(oneIn = 8)
 class RetentionPassIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

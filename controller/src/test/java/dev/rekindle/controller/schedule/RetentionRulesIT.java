@@ -11,7 +11,6 @@ import dev.rekindle.api.schedule.RetentionReport;
 import dev.rekindle.controller.schedule.ScheduledBackup.ScheduleLabels;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests each rule and limit on two months of real objects, including locked ones. */
 @ApiServer
-@Sampled(oneIn = 8)
 class RetentionRulesIT {
     private static final Duration SOON = Duration.ofMinutes(2);
 

@@ -7,6 +7,7 @@ import dev.rekindle.controller.schedule.ScheduleDecision.ScheduleState;
 import dev.rekindle.controller.schedule.ScheduleDecision.Step;
 import dev.rekindle.testing.ReferenceCron;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Seed;
 import dev.rekindle.timetable.Timetable;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +18,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -153,19 +153,8 @@ class ScheduleDecisionTest {
     @ParameterizedTest
     @ValueSource(strings = {"Europe/Berlin", "America/New_York", "UTC"})
     void takesNoDuplicateUnderRandomFaults(String zone) {
-        hold(zone, Sample.oneIn(5));
-    }
-
-    @Tag("soak")
-    @ParameterizedTest
-    @ValueSource(strings = {"Europe/Berlin", "America/New_York", "UTC"})
-    void takesNoDuplicateUnderRandomFaultsForManySeeds(String zone) {
-        hold(zone, Sample.ALL);
-    }
-
-    private static void hold(String zone, Sample sample) {
-        for (int seed : sample.of(IntStream.range(0, 40).boxed().toList())) {
-            var random = new Random(seed);
+        for (int seed : Sample.oneIn(5).of(IntStream.range(0, 40).boxed().toList())) {
+            var random = new Random(Seed.of(seed));
             ReferenceCron cron = ReferenceCron.any(random);
             Timetable timetable =
                     Timetable.of(String.join(" ", cron.fields().subList(0, 2)) + " * * *", ZoneId.of(zone));

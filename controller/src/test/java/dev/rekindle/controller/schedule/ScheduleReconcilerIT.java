@@ -9,7 +9,6 @@ import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.drill.EtcdRestoreDrill;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.controller.ApiFixture;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a schedule's lifecycle with a manual clock. */
 @ApiServer
-@Sampled(oneIn = 4)
 class ScheduleReconcilerIT {
     private ScheduleFixture fixture;
 

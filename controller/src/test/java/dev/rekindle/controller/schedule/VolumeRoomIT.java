@@ -14,7 +14,6 @@ import dev.rekindle.controller.volume.VolumeServers;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Backs up an etcd of 2 MB to a volume that has room for four such backups. */
 @ApiServer
-@Sampled(oneIn = 8)
 class VolumeRoomIT {
     @Test
     void oldBackupsGiveWayAsFarAsRetentionAllows(KubernetesApi api, TestNamespace namespace, @TempDir Path work)

@@ -12,7 +12,6 @@ import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.volume.VolumeServers.VolumeServerAccess;
 import dev.rekindle.objectstore.net.AddressPolicy;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -40,7 +39,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the volume server's objects against a real API server. test/e2e runs the pod on a node. */
 @ApiServer
-@Sampled(oneIn = 4)
 class VolumeServersIT {
     private static final String IMAGE = "example.com/rekindle/controller:1.2.3";
 

@@ -2,7 +2,6 @@ package dev.rekindle.kubectl.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** A kubeadm cluster without workers and without a default StorageClass. */
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
-@Sampled(oneIn = 8)
 class ControlPlaneInstallIT extends InstallFixture {
     private static final ObjectId KEEP = ObjectId.NODE_DAEMON_SET;
     private static final ObjectId SCHEDULE = ObjectId.NODE_SCHEDULE;

@@ -10,7 +10,6 @@ import dev.rekindle.kubectl.images.TestRegistry;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.LoopbackPort;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TestCache;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The audit log gives these tests a server of their own, from which they may remove the CRDs. */
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
-@Sampled(oneIn = 2)
 class InstallCommandIT extends InstallFixture {
     InstallCommandIT(KubernetesApi server, TestNamespace namespace) {
         super(server, namespace);

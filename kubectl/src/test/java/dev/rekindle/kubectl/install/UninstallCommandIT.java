@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.CommandResult;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
-@Sampled(oneIn = 8)
 class UninstallCommandIT extends InstallFixture {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final ObjectId CLAIM = ObjectKind.CLAIM.named(SYSTEM, "etcd-backups");

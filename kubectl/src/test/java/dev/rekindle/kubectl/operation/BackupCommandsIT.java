@@ -9,7 +9,6 @@ import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.testing.CommandResult;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -28,7 +27,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 @ApiServer
-@Sampled(oneIn = 4)
 class BackupCommandsIT {
     private static final String CREATOR = "backup-creator";
     private static final String MANAGER = "backup-manager";

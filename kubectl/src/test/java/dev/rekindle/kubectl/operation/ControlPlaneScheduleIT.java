@@ -11,7 +11,6 @@ import dev.rekindle.common.keys.RecoveryFile;
 import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.view.Resource;
 import dev.rekindle.testing.CommandResult;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.ReportedNodes;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The control plane's schedule, and the keys of its copies. The test reports in place of the nodes. */
 @ApiServer
-@Sampled(oneIn = 4)
 class ControlPlaneScheduleIT {
     private static final String DESTINATION = Cluster.API + "/etcdbackupdestinations/far";
 

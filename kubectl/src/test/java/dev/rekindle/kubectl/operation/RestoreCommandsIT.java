@@ -16,7 +16,6 @@ import dev.rekindle.api.restore.ForeignCluster;
 import dev.rekindle.api.restore.PointInTime;
 import dev.rekindle.api.restore.Rollback;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @ApiServer
-@Sampled(oneIn = 4)
 class RestoreCommandsIT {
     private static final String RESTORER = "restorer";
 

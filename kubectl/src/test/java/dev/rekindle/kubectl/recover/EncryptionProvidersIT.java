@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.rekindle.recovery.controlplane.EncryptionConfig;
 import dev.rekindle.snapshot.SnapshotFile;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Decrypts what a real API server has stored with each provider. */
-@Sampled(oneIn = 8)
 class EncryptionProvidersIT {
     @TempDir
     Path directory;

@@ -3,7 +3,6 @@ package dev.rekindle.kubectl.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rekindle.testing.Sampled;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -11,7 +10,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Deletes one object of every built-in kind that the API server stores, brings it back, and prints the table. */
-@Sampled(oneIn = 3)
 class RecoverEveryKindIT extends RecoverFixture {
     private static final String RULES =
             "[{apiGroups: [none.test], apiVersions: [v1], operations: [CREATE], resources: [nothings]}]";

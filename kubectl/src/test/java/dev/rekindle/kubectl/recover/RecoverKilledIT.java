@@ -6,7 +6,6 @@ import dev.rekindle.kubectl.KubectlRekindle;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.RunningCommand;
-import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -22,7 +21,6 @@ class RecoverKilledIT extends RecoverFixture {
     private static final int APPLICATIONS = 4;
 
     @Test
-    @Sampled(oneIn = 4)
     void continuesAfterTwoKills() throws IOException {
         killAfter(IntStream.of(4, 17));
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.CommandResult;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.TestNamespace;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
@@ -175,7 +174,6 @@ class RecoverObjectsIT extends RecoverFixture {
     }
 
     @Test
-    @Sampled(oneIn = 3)
     void hidesASecretThatARefusalQuotes() {
         String secret = create("v1/secrets/db", "stringData: {password: \"" + PASSWORD + "\\nbattery\"}");
         backUp();
@@ -195,7 +193,6 @@ class RecoverObjectsIT extends RecoverFixture {
     }
 
     @Test
-    @Sampled(oneIn = 3)
     void putsCopiesBesideTheOriginals() {
         String service = create("v1/services/web", "spec: {type: NodePort, selector: {app: web}, ports: [{port: 80}]}");
         String claim = create(
@@ -223,7 +220,6 @@ class RecoverObjectsIT extends RecoverFixture {
     }
 
     @Test
-    @Sampled(oneIn = 3)
     void explainsTypingMistakes() {
         String file = backUp();
         assertThat(recover(40, "deployment", "web").err()).contains("the backup has no deployments.apps/web");
@@ -240,7 +236,6 @@ class RecoverObjectsIT extends RecoverFixture {
     }
 
     @Test
-    @Sampled(oneIn = 3)
     void writesYamlThatKubectlAppliesUnchanged() throws IOException {
         var data = new TreeMap<String, String>();
         Stream.of("on", "y", "N", "1e3", "0x1f", "0o7", "010", "1_000", "null", ".inf", "2026-01-01", "-", "---", "1Gi")

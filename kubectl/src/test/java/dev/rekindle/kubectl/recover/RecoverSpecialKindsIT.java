@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.testing.CommandResult;
-import dev.rekindle.testing.Sampled;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The kinds that need edits, or must not simply come back. */
-@Sampled(oneIn = 3)
 class RecoverSpecialKindsIT extends RecoverFixture {
     private static final String VERSION = """
             {name: %s, served: %2$s, storage: %2$s, subresources: {status: {}},
@@ -97,7 +95,6 @@ class RecoverSpecialKindsIT extends RecoverFixture {
     }
 
     @Test
-    @Sampled(oneIn = 1)
     void bindsOnlyVolumesThatAreSafe() {
         String volumes = "/api/v1/persistentvolumes/";
         String claims = home() + "/persistentvolumeclaims/";

@@ -9,7 +9,7 @@ import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.SnapshotRefusedException;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.SnapshotStream;
-import dev.rekindle.testing.Sampled;
+import dev.rekindle.testing.Seed;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -182,7 +182,7 @@ class DecodedSourceTest {
             assertDecryptionFails(flipped(small, bit), encrypted(plain.length), "");
         }
         byte[] sealed = ReferenceEncoder.encrypt(PLAIN);
-        var random = new SplittableRandom(1);
+        var random = new SplittableRandom(Seed.of(1));
         for (int i = 0; i < 40; i++) {
             assertDecryptionFails(flipped(sealed, random.nextInt(8 * sealed.length)), encrypted(PLAIN.length), "");
         }
@@ -309,7 +309,6 @@ class DecodedSourceTest {
     }
 
     @Test
-    @Sampled(oneIn = 4)
     void usesConstantMemory() throws Exception {
         byte[] member = ReferenceEncoder.gzip(new byte[SEGMENT], SEGMENT);
         int members = 1024;

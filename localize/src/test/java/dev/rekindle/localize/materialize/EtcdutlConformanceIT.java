@@ -23,7 +23,6 @@ import dev.rekindle.testing.Command;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
 import dev.rekindle.testing.MemberPlan;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TestCache;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +45,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores the same snapshot with every etcdutl version and with this module, and expects equivalent files. */
 @Execution(ExecutionMode.CONCURRENT)
-@Sampled(oneIn = 2)
 class EtcdutlConformanceIT {
     private static final Optional<RevisionBump> NO_BUMP = Optional.empty();
 

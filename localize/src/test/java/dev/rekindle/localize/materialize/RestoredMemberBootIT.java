@@ -22,7 +22,6 @@ import dev.rekindle.testing.EtcdMember;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
-import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -47,7 +46,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * restart.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@Sampled(oneIn = 2)
 class RestoredMemberBootIT {
     private static final Optional<RevisionBump> NO_BUMP = Optional.empty();
     private static final long BUMP = 1_000_000_000;

@@ -9,7 +9,6 @@ import dev.rekindle.localize.SmallSnapshot;
 import dev.rekindle.localize.datadir.CrashHook;
 import dev.rekindle.localize.datadir.CrashPoint;
 import dev.rekindle.localize.request.Progress;
-import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +72,6 @@ class CrashPointIT {
 
     @ParameterizedTest
     @EnumSource
-    @Sampled(oneIn = 2)
     void keepsOldDataWhenAnotherRestoreFollowsAKilledOne(CrashScenario scenario, SmallSnapshot snapshot)
             throws Exception {
         Path golden = directory.resolve("golden");

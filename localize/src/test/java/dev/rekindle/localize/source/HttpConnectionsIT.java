@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rekindle.common.net.ProxyUrl;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TestCertificates;
 import java.io.EOFException;
 import java.io.IOException;
@@ -125,7 +124,6 @@ class HttpConnectionsIT {
 
     @ParameterizedTest
     @ValueSource(ints = {301, 303, 305, 307, 308})
-    @Sampled(oneIn = 4)
     void refusesRedirectsOverTls(int status) throws Exception {
         HttpSource source = source("https");
         Future<String> download = download(source);

@@ -10,7 +10,6 @@ import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.source.ObjectServer.InjectedFault;
 import dev.rekindle.localize.source.ObjectServer.Ranges;
 import dev.rekindle.testing.Await;
-import dev.rekindle.testing.Sampled;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,7 +32,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Sampled(oneIn = 2)
 class HttpSourceIT {
     private static final int RANGE = 10_000;
     private static final int NO_MISMATCH = -1;

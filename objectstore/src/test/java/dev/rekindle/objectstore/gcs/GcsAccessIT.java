@@ -22,7 +22,6 @@ import dev.rekindle.objectstore.ReadTicket;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.gcs.GcsTickets.DownscopedToken;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.gcs.FakeGcs;
 import dev.rekindle.testing.gcs.FakeGcs.Access;
 import dev.rekindle.testing.gcs.GcsCall;
@@ -47,7 +46,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests credentials and the tickets derived from them. */
-@Sampled(oneIn = 2)
 class GcsAccessIT {
     private static final String ACCOUNT = "backup@rekindle-test.iam.gserviceaccount.com";
 

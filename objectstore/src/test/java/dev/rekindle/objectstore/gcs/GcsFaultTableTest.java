@@ -17,7 +17,6 @@ import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.gcs.FakeGcs;
 import dev.rekindle.testing.gcs.FakeGcs.Access;
 import dev.rekindle.testing.gcs.GcsCall;
@@ -106,7 +105,6 @@ class GcsFaultTableTest {
     private static final List<Named> FAULTS = faults();
 
     @TestFactory
-    @Sampled(oneIn = 1)
     Stream<DynamicTest> neverReportsFalseSuccessOrPublishesPartialObject() {
         return Sample.oneIn(7).of(cases()).stream().map(each -> ConcurrentTests.test(each.toString(), each::check));
     }

@@ -13,7 +13,6 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ReadTicket;
 import dev.rekindle.objectstore.StoredObject;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.gcs.FakeGcs;
 import dev.rekindle.testing.gcs.FakeGcs.Access;
 import dev.rekindle.testing.gcs.GcsCall;
@@ -41,7 +40,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that logs and errors contain no secrets, even at the most verbose level. */
-@Sampled(oneIn = 4)
 class GcsSecretsIT {
     private static final String ACCOUNT = "backup@rekindle-test.iam.gserviceaccount.com";
 

@@ -15,7 +15,6 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.gcs.FakeGcs;
 import dev.rekindle.testing.gcs.FakeGcs.Access;
 import dev.rekindle.testing.gcs.GcsCall;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Sampled(oneIn = 2)
 class GcsUploadFaultIT {
     private static final int ALWAYS = Integer.MAX_VALUE;
     private static final GcsFault BUSY = GcsFault.Responds.error(503, "backendError", "try later");

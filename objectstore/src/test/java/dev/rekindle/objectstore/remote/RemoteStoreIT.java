@@ -16,7 +16,6 @@ import dev.rekindle.objectstore.ReadTicket;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.file.FileStore;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFaultProxy;
 import java.io.IOException;
@@ -57,7 +56,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Sampled(oneIn = 4)
 class RemoteStoreIT {
     private static final ObjectKey KEY = new ObjectKey("ns/cluster/one.db");
 

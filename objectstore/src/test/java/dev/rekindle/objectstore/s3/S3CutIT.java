@@ -9,7 +9,7 @@ import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.s3.FaultyUpload.Intent;
 import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
+import dev.rekindle.testing.Seed;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFault.Action;
 import dev.rekindle.testing.fault.TcpFault.Direction;
@@ -112,14 +112,12 @@ class S3CutIT {
     }
 
     @TestFactory
-    @Sampled(oneIn = 1)
     Stream<DynamicTest> completesUploadAfterCutAtEvery32KiB() {
         return sampledUploads(multiplesOfAStep()
                 .mapToObj(at -> new Cut(Content.SNAPSHOT, TcpFault.reset(Direction.TO_SERVER, at))));
     }
 
     @TestFactory
-    @Sampled(oneIn = 1)
     Stream<DynamicTest> publishesNothingIfEveryConnectionIsCut() {
         return sampledUploads(multiplesOfAStep()
                 .mapToObj(at -> new Cut(
@@ -128,7 +126,6 @@ class S3CutIT {
     }
 
     @TestFactory
-    @Sampled(oneIn = 1)
     Stream<DynamicTest> uploadIsAtomicAfterRandomCut() {
         return sampledUploads(anyCuts(10));
     }
@@ -144,7 +141,7 @@ class S3CutIT {
     }
 
     private static TcpFault[] anywhere(int cuts) {
-        var random = new Random(20261121);
+        var random = new Random(Seed.of(20261121));
         return IntStream.range(0, cuts)
                 .mapToObj(_ -> {
                     int at = random.nextInt(Content.SNAPSHOT.length);
@@ -157,7 +154,7 @@ class S3CutIT {
 
     /** Returns {@code each} cuts per direction and kind of upload. */
     private static Stream<Cut> anyCuts(int each) {
-        var random = new Random(20261126);
+        var random = new Random(Seed.of(20261126));
         return Stream.of(Content.values())
                 .flatMap(content -> IntStream.range(0, each)
                         .boxed()

@@ -6,7 +6,6 @@ import dev.rekindle.objectstore.ConcurrentTests;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.s3.FaultyUpload.Intent;
 import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.ConnectionEnd;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
@@ -70,7 +69,6 @@ class S3FaultTableIT {
     }
 
     @TestFactory
-    @Sampled(oneIn = 1)
     Stream<DynamicTest> keepsInvariantsUnderEveryFault() {
         return Sample.oneIn(7).of(rows()).stream().map(row -> ConcurrentTests.test(row.toString(), () -> check(row)));
     }

@@ -10,7 +10,6 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.RunningCommand;
 import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
 import dev.rekindle.testing.fault.RequestMatch;
@@ -35,7 +34,6 @@ class S3ProcessIT {
     private record KillPoint(String name, RequestMatch request, Fault fault, boolean visible) {}
 
     @TestFactory
-    @Sampled(oneIn = 1)
     Stream<DynamicTest> leavesNothingVisibleWhenItIsKilled() {
         var moments = new ArrayList<KillPoint>();
         moments.add(new KillPoint("begin", S3Call.CREATE_UPLOAD.match(), Fault.stall(), false));
@@ -80,7 +78,6 @@ class S3ProcessIT {
 
     /** Five parts of 8 MiB, and what the JVM, the SDK and TLS-less HTTP need; without a bound this fails within the first seconds. */
     @Test
-    @Sampled(oneIn = 8)
     void uploadsAGibibyteWithin96MibOfHeap() {
         Bucket bucket = Bucket.on(Minio.shared());
 

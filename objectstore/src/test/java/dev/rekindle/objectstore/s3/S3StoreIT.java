@@ -21,7 +21,6 @@ import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.s3.S3Writing.Checksums;
 import dev.rekindle.objectstore.s3.S3Writing.CreateOnly;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.store.BucketOption;
 import dev.rekindle.testing.store.Minio;
 import dev.rekindle.testing.store.SeaweedFs;
@@ -43,7 +42,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-@Sampled(oneIn = 2)
 class S3StoreIT {
     private static final ObjectKey KEY = new ObjectKey("ns/cluster/one.db");
     private static final int MIB = 1 << 20;

@@ -44,7 +44,7 @@ class ScriptRulesIT {
             .out()
             .lines()
             .collect(toSet());
-    /** The first only starts hack/test. The others run without this repository. */
+    /** The first only starts other scripts. The others run without this repository. */
     private static final Set<String> EXEMPT = Set.of(
             ".ci/run",
             "hack/cluster.d/kubeadm/systemctl",

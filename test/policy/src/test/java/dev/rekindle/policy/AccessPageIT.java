@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.policy.AccessProbes.Probe;
 import dev.rekindle.testing.Await;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
  * {@code docs/reference/access.md}.
  */
 @ApiServer
-@Sampled(oneIn = 4)
 class AccessPageIT {
     private static final Path ROOT = Path.of("..", "..");
     private static final Path PAGE = ROOT.resolve("docs/reference/access.md");
@@ -101,7 +99,6 @@ class AccessPageIT {
     }
 
     @Test
-    @Sampled(oneIn = 1)
     void pageMatchesAccessOfEachRole() throws IOException {
         var rows = new StringBuilder();
         for (String role : otherRoles()) {
@@ -259,7 +256,6 @@ class AccessPageIT {
     }
 
     @Test
-    @Sampled(oneIn = 1)
     void releasedRolesKeepTheirRights() {
         assertThat(probes(testUser("rekindle-backup", "rekindle-restore", "rekindle-destination-administrator"))
                         .allowed())

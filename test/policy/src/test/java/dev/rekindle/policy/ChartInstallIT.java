@@ -2,7 +2,6 @@ package dev.rekindle.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import java.io.IOException;
@@ -13,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of docs/how-to/helm-and-kustomize.md, each test on an empty API server. */
-@Sampled(oneIn = 8)
 class ChartInstallIT {
     private static final String KEPT =
             "kubectl -n rekindle-system get crd,pvc,etcdbackupdestinations,namespaces -o jsonpath='{range .items[*]}{.metadata.name} {.metadata.uid} {.metadata.deletionTimestamp}{\"\\n\"}{end}'";

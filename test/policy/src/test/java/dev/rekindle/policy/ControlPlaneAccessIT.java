@@ -3,7 +3,6 @@ package dev.rekindle.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.testing.Await;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Test;
 
 /** The rules that hold even for an administrator. {@link AccessPageIT} tries each role. */
 @ApiServer
-@Sampled(oneIn = 4)
 class ControlPlaneAccessIT {
     private static final String NODES = ControlPlaneProbes.NODES;
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -37,7 +36,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the objects and permissions that {@code kubectl apply -k config/default} installs. */
 @ApiServer
-@Sampled(oneIn = 4)
 class InstallIT {
     private static final String SYSTEM = "rekindle-system";
     private static final String ACCOUNT = "rekindle-controller";

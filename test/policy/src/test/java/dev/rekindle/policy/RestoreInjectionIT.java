@@ -2,7 +2,6 @@ package dev.rekindle.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests how the pods of an etcd under restore are mutated, and that other pods are not. */
 @ApiServer
-@Sampled(oneIn = 2)
 class RestoreInjectionIT {
     private AdmissionFixture policies;
 

@@ -2,7 +2,6 @@ package dev.rekindle.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -16,7 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests kubectl's warning for a schedule that retains more backups than its {@code keepLast}. */
 @ApiServer
-@Sampled(oneIn = 2)
 class RetentionWarningIT {
     @TempDir
     private Path directory;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * to abuse it.
  */
 @ApiServer
-@Sampled(oneIn = 2)
 class TrialPodIT {
     private static final Path TRIAL = Path.of("src", "test", "resources", "pods", "trial.yaml");
 

@@ -3,7 +3,6 @@ package dev.rekindle.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.testing.Await;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
  * Other changes are always allowed.
  */
 @ApiServer
-@Sampled(oneIn = 4)
 class UpgradeBackupIT {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final Path ETCD_CLUSTERS = Path.of("..", "e2e", "src", "test", "resources", "etcdclusters.yaml");

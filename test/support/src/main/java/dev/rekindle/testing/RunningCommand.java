@@ -2,10 +2,12 @@ package dev.rekindle.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +39,9 @@ public final class RunningCommand implements AutoCloseable {
         try {
             Path out = Files.createTempFile("command", ".out");
             Path err = Files.createTempFile("command", ".err");
-            var builder = new ProcessBuilder(words).redirectOutput(out.toFile()).redirectError(err.toFile());
+            var builder = new ProcessBuilder(withCoverage(words))
+                    .redirectOutput(out.toFile())
+                    .redirectError(err.toFile());
             builder.environment().putAll(environment);
             long started = System.nanoTime();
             Process process = builder.start();
@@ -46,6 +50,21 @@ public final class RunningCommand implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /**
+     * Passes JaCoCo's agent on to a child JVM. One under a wrapper such as strace gets none, because the agent's system
+     * calls would count as the product's. The agent also needs more modules than java.base.
+     */
+    public static List<String> withCoverage(List<String> words) {
+        var all = new ArrayList<>(words);
+        if (Path.of(words.getFirst()).equals(Path.of(System.getProperty("java.home"), "bin", "java"))
+                && !words.contains("--limit-modules=java.base")) {
+            ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                    .filter(option -> option.startsWith("-javaagent:") && option.contains("jacoco"))
+                    .forEach(agent -> all.add(1, agent));
+        }
+        return all;
     }
 
     public Process process() {

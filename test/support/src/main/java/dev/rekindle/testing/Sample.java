@@ -4,20 +4,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Selects a share of a long series of test cases. {@code hack/test} derives {@value #PROPERTY} from the commit, so one
- * commit always runs the same cases and a few commits cover all. {@code hack/soak} runs every case: either the test is
- * {@link Sampled}, or a matching test with the tag {@code soak} uses {@link #ALL}.
+ * A fixed share of a long series of generated cases. {@code hack/test --all} runs every case of {@link #oneIn}. A series
+ * that takes many minutes uses the constructor instead, and has a second test with the tag {@code soak} and {@link #ALL}.
  *
  * @param first index of the first one taken
  * @param step 1 for all of them
  */
 public record Sample(int first, int step) {
-    /**
-     * The system property that selects the share. To reproduce a failure, set it to the number in the test's message.
-     * The value {@code all} selects every case.
-     */
-    public static final String PROPERTY = "tests.sample";
-
     public static final Sample ALL = new Sample(0, 1);
 
     /** Selects one case in {@code step}. */
@@ -27,11 +20,7 @@ public record Sample(int first, int step) {
 
     /** Selects different cases for each of several series, numbered from zero. */
     public static Sample oneIn(int step, int series) {
-        return of(System.getProperty(PROPERTY, "0"), step, series);
-    }
-
-    static Sample of(String share, int step, int series) {
-        return share.equals("all") ? ALL : new Sample(Math.floorMod(Long.parseLong(share) + series, step), step);
+        return Boolean.getBoolean("tests.allCases") ? ALL : new Sample(series % step, step);
     }
 
     /** Returns the selected cases. */

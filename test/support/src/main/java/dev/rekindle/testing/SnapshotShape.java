@@ -56,7 +56,7 @@ public enum SnapshotShape {
         return ofVersions(List.of(EtcdVersion.values()));
     }
 
-    /** Returns every shape of the newest version and of a {@link Sample} of the others, for a {@link Sampled} test. */
+    /** Returns every shape of the newest version and of a {@link Sample} of the others. */
     public static List<PreparedSnapshot> ofSampledVersions() {
         var older = new ArrayList<>(List.of(EtcdVersion.values()));
         EtcdVersion newest = older.removeLast();

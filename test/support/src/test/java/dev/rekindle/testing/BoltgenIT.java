@@ -14,7 +14,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Sampled(oneIn = 8)
 class BoltgenIT {
     private static final List<String> EVERYTHING = List.of(
             "-rows=1500",

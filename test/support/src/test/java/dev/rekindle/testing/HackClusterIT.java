@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the commands that {@code hack/cluster} runs, with recording stubs for Docker, kind and kubectl. It does not
  * test kind itself. {@code hack/cluster check} and {@code hack/cluster.d/soak} test the local driver for real.
  */
-@Sampled(oneIn = 8)
 class HackClusterIT {
     private static final String CREATED = "kind create cluster --name rekindle --config ";
 

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the argument handling of {@code hack/images}, with a stub for the program in the image. Its {@code --check}
  * tests the images themselves.
  */
-@Sampled(oneIn = 4)
 class HackImagesIT {
     @TempDir
     Path directory;

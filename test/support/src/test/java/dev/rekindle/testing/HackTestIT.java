@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests {@code hack/test} with stubs for Maven, Java, the tools and {@code hack/e2e}. Two modules have three integration
  * tests and one unit test; two more tests run in pods.
  */
-@Sampled(oneIn = 4)
 class HackTestIT {
     @TempDir
     Path directory;
@@ -37,7 +36,8 @@ class HackTestIT {
         }
         Files.writeString(
                 Files.createDirectories(hack.resolve("test.d")).resolve("seconds"),
-                "20 10 some.SlowIT\n1 200 tool-etcd\n5 5 some.DeletedIT\n");
+                "20 10 some.SlowIT\n1 200 tool-etcd\n");
+        Files.writeString(hack.resolve("test.d/modules"), "one *.Other*\n");
         Files.writeString(repository.resolve("pom.xml"), "<module>one</module>\n<module>two</module>\n");
         for (String module : List.of("one", "two")) {
             Files.createFile(Files.createDirectories(repository.resolve(module)).resolve("pom.xml"));
@@ -49,7 +49,6 @@ class HackTestIT {
         }
         StubScript.program(hack.resolve("tools"), "echo \"tools $*\" >>" + calls + "\n");
         e2e(pods(0));
-        lint("");
         maven(compiled("one") + compiled("two"), unitTests(0));
         for (String name : List.of("strace", "docker", "unshare")) {
             StubScript.program(directory.resolve("bin").resolve(name), "");
@@ -65,25 +64,55 @@ class HackTestIT {
     void runsAndCountsUnitModuleAndPodTests() throws IOException {
         CommandResult result = test();
 
-        assertThat(result.out()).isEqualTo("6 passed, 0 failed, 0 skipped\n");
+        assertThat(result.out()).isEqualTo("6 passed, 0 failed\n");
         assertThat(result.exit()).isZero();
         assertThat(ran()).containsExactlyInAnyOrder("QuickIT", "SlowIT", "OtherIT");
-        assertThat(calls).content().contains("-Dtests.sample.methods=true");
+        assertThat(calls)
+                .content()
+                .contains("tools core", "--include-tag=core & ")
+                .doesNotContain("allCases");
         assertThat(result.err())
                 .containsPattern("(?m)^compiling +\\d+ +\\d+$")
-                .containsPattern("(?m)^unit +\\d+ +\\d+$")
+                .containsPattern("(?m)^unit-core +\\d+ +\\d+$")
                 .containsPattern("(?m)^two-1 +\\d+ +\\d+$");
-        assertThat(repository.resolve("target/tests/seconds"))
-                .content()
-                .contains("7.5 3.0 some.SlowIT\n", "1 200 tool-etcd\n")
-                .doesNotContain("DeletedIT");
     }
 
-    /** One class takes nearly all of the known time, and Java does not end before the report says so. */
+    @Test
+    void runsEveryCaseWithAllAndRecordsTheSeconds() {
+        assertThat(test("--all").out()).isEqualTo("6 passed, 0 failed\n");
+        assertThat(calls).content().contains("tools tests", "-Dtests.allCases=true", "--include-tag=!(soak ");
+        assertThat(repository.resolve("target/tests/seconds"))
+                .content()
+                .contains("7.5 3.0 some.SlowIT\n", "1 200 tool-etcd\n");
+    }
+
+    @Test
+    void repeatsNothingOfTheCoreInTheSecondTier() {
+        assertThat(test("--second-tier").out()).isEqualTo("3 passed, 0 failed\n");
+        assertThat(calls).content().contains("--include-tag=!(core | slow) & ");
+    }
+
+    @Test
+    void countsWhatItLeavesOut() throws IOException {
+        java("""
+                for word; do
+                  case $word in -Dtests.inventory=*) printf '%s\\n' 'core a' 'second b' 'second c' 'slow d' 'soak e' 'cluster f' >"${word#*=}" ;; esac
+                done
+                """);
+
+        assertThat(test().out()).isEqualTo("""
+                left out: 3 test methods, which hack/test --all runs
+                left out: 2 test methods, which hack/nightly runs
+                6 passed, 0 failed
+                """);
+        assertThat(test("--all").out()).startsWith("left out: 2 test methods, which hack/nightly runs\n");
+    }
+
+    /** One group takes nearly all of the known time, and Java does not end before the report says so. */
     @Test
     void reportsProgressWhileAGroupRuns() throws IOException {
         int cores = Runtime.getRuntime().availableProcessors();
-        Files.writeString(repository.resolve("hack/test.d/seconds"), "20 %d some.SlowIT\n".formatted(600 * cores));
+        Files.writeString(repository.resolve("hack/test.d/seconds"), "2000 %d two-1\n".formatted(600 * cores));
         Path go = directory.resolve("go");
         java("case $* in *SlowIT*) until [ -e %s ]; do sleep 0.1; done ;; esac\n".formatted(go));
 
@@ -101,17 +130,6 @@ class HackTestIT {
         }
     }
 
-    @Test
-    void failsOnFindingsOfTheLinters() throws IOException {
-        lint("echo 'A.java:1: warning'; exit 1\n");
-
-        CommandResult result = test();
-
-        assertThat(result.out()).isEqualTo("6 passed, 1 failed, 0 skipped\n");
-        assertThat(result.err()).contains("A.java:1: warning");
-        assertThat(result.exit()).isNotZero();
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void failsIfAUnitTestOrMavenFails(boolean test) throws IOException {
@@ -119,7 +137,7 @@ class HackTestIT {
 
         CommandResult result = test("--quick");
 
-        assertThat(result.out()).endsWith(" passed, 1 failed, 0 skipped\n");
+        assertThat(result.out()).endsWith(" passed, 1 failed\n");
         assertThat(result.exit()).isNotZero();
     }
 
@@ -136,7 +154,7 @@ class HackTestIT {
 
         CommandResult result = test();
 
-        assertThat(result.out()).isEqualTo("5 passed, 1 failed, 0 skipped\n");
+        assertThat(result.out()).isEqualTo("5 passed, 1 failed\n");
         assertThat(result.err()).contains("run again what failed: hack/test QuickIT", "some message");
         assertThat(result.exit()).isNotZero();
         assertThat(ran()).contains("SlowIT");
@@ -149,7 +167,7 @@ class HackTestIT {
 
         CommandResult result = test();
 
-        assertThat(result.out()).isEqualTo("5 passed, 1 failed, 0 skipped\n");
+        assertThat(result.out()).isEqualTo("5 passed, 1 failed\n");
         assertThat(result.exit()).isNotZero();
     }
 
@@ -159,7 +177,7 @@ class HackTestIT {
 
         CommandResult result = test();
 
-        assertThat(result.out()).isEqualTo("2 passed, 0 failed, 0 skipped; NOT RUN in pods: not everything compiled\n");
+        assertThat(result.out()).isEqualTo("2 passed, 0 failed; NOT RUN in pods: not everything compiled\n");
         assertThat(result.err()).contains("two does not compile");
         assertThat(result.exit()).isNotZero();
     }
@@ -168,22 +186,23 @@ class HackTestIT {
     void runsOnlyUnitTestsInQuickMode() throws IOException {
         CommandResult result = test("--quick");
 
-        assertThat(result.out()).isEqualTo("1 passed, 0 failed, 0 skipped\n");
+        assertThat(result.out())
+                .isEqualTo("left out: the integration tests, which hack/test --all runs\n1 passed, 0 failed\n");
         assertThat(ran()).isEmpty();
         assertThat(calls).content().doesNotContain("tools");
     }
 
     @Test
     void leavesPodsOutOnRequest() {
-        assertThat(test("--no-cluster").out()).isEqualTo("4 passed, 0 failed, 0 skipped\n");
+        assertThat(test("--no-cluster").out()).isEqualTo("4 passed, 0 failed\n");
     }
 
     @Test
     void runsEveryTestOfANamedModule() throws IOException {
         test("one");
 
-        assertThat(ran()).containsExactlyInAnyOrder("QuickIT", "UnitTest");
-        assertThat(calls).content().doesNotContain("-Dtests.sample.methods");
+        assertThat(ran()).containsExactlyInAnyOrder("QuickIT", "UnitTest", "OtherIT");
+        assertThat(calls).content().contains("-Dtests.allCases=true", "--include-tag=!(soak ");
     }
 
     @ParameterizedTest
@@ -191,7 +210,7 @@ class HackTestIT {
     void runsOnlySelectedTests(String wanted) throws IOException {
         CommandResult result = test("-Dsome=thing", wanted);
 
-        assertThat(result.out()).isEqualTo("1 passed, 0 failed, 0 skipped\n");
+        assertThat(result.out()).isEqualTo("1 passed, 0 failed\n");
         assertThat(ran()).containsExactly("QuickIT");
         assertThat(Files.readString(calls)).contains("-Dsome=thing").doesNotContain("in pods");
         assertThat(Files.readString(calls).contains("--include-methodname=some\\.QuickIT#works"))
@@ -212,20 +231,25 @@ class HackTestIT {
 
         CommandResult result = test();
 
-        assertThat(result.out()).isEqualTo("5 passed, 1 failed, 0 skipped\n");
+        assertThat(result.out()).isEqualTo("5 passed, 1 failed\n");
         assertThat(result.exit()).isNotZero();
     }
 
     @Test
-    void reportsSkippedTestsIfNoClusterCanRun() throws IOException {
+    void passesTheRestIfNoClusterCanRunExceptInCi() throws IOException {
         StubScript.program(directory.resolve("bin/docker"), "exit 1\n");
         StubScript.program(directory.resolve("bin/id"), "echo 1000\n");
 
         CommandResult result = test();
 
         assertThat(result.err()).contains("NOT RUN: a restore in pods").contains("hack/e2e --smoke");
-        assertThat(result.out()).startsWith("4 passed, 0 failed, 0 skipped; NOT RUN in pods: Docker does not run");
+        assertThat(result.out()).startsWith("4 passed, 0 failed; NOT RUN in pods: Docker does not run");
         assertThat(result.exit()).isZero();
+
+        CommandResult inCi = command().environment("CI", "true").run();
+
+        assertThat(inCi.err()).contains("CI=true requires the restore in pods");
+        assertThat(inCi.exit()).isNotZero();
     }
 
     /** Images that do not build, a cluster that does not come up; or a filter that matches nothing. */
@@ -237,7 +261,7 @@ class HackTestIT {
         CommandResult result = test();
 
         assertThat(result.out())
-                .isEqualTo("4 passed, 0 failed, 0 skipped; NOT RUN in pods: images or cluster failed, see above\n");
+                .isEqualTo("4 passed, 0 failed; NOT RUN in pods: images or cluster failed, see above\n");
         assertThat(result.exit()).isNotZero();
     }
 
@@ -259,16 +283,13 @@ class HackTestIT {
         return Command.of(Path.of("bash"), repository.resolve("hack/test").toString())
                 .environment("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"))
                 .environment("REKINDLE_AS_BUILT", "")
+                .environment("CI", "")
                 .environment("JAVA_HOME", directory.resolve("jdk").toString());
     }
 
     /** Stubs a {@code hack/e2e} whose checks pass. */
     private void e2e(String work) throws IOException {
         StubScript.program(repository.resolve("hack/e2e"), "[ -z \"${REKINDLE_CHECK_ONLY:-}\" ] || exit 0\n" + work);
-    }
-
-    private void lint(String work) throws IOException {
-        StubScript.program(repository.resolve("hack/lint"), "[ -z \"${REKINDLE_CHECK_ONLY:-}\" ] || exit 0\n" + work);
     }
 
     /** Stubs a JVM that runs one test per class. The script in {@code first} may set {@code failed}. */

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code hack/tools} on a machine without Go, with a release of etcd that is served from a directory. */
-@Sampled(oneIn = 4)
 class HackToolsIT {
     private static final String VERSION = EtcdVersion.V3_6.full();
 

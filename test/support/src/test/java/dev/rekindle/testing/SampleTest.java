@@ -15,13 +15,8 @@ class SampleTest {
         assertThat(Sample.ALL.of(CASES)).isEqualTo(CASES);
         assertThat(new Sample(1, 4).of(CASES)).containsExactly(1, 5, 9);
         assertThat(Stream.of(0, 1, 2).flatMap(series -> Sample.oneIn(3, series).of(CASES).stream()))
-                .containsExactlyInAnyOrderElementsOf(CASES);
-    }
-
-    @Test
-    void selectsEveryCaseForSoak() {
-        assertThat(Sample.of("all", 8, 3)).isEqualTo(Sample.ALL);
-        assertThat(Sample.of("6", 8, 3)).isEqualTo(new Sample(1, 8));
+                .containsAll(CASES)
+                .hasSize(CASES.size() * (Boolean.getBoolean("tests.allCases") ? 3 : 1));
     }
 
     @Test

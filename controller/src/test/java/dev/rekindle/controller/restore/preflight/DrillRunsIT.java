@@ -24,7 +24,6 @@ import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.PreparedSnapshot;
 import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -63,7 +62,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Drills with a new controller for every pass. The test is the kubelet, and runs the pod's three real programs. */
 @ApiServer
-@Sampled(oneIn = 6)
 class DrillRunsIT {
     private static final String PRIORITY_CLASS =
             "apiVersion: scheduling.k8s.io/v1\nkind: PriorityClass\nmetadata: {name: rekindle-drill}\nvalue: -5\npreemptionPolicy: Never";
@@ -108,7 +106,6 @@ class DrillRunsIT {
     }
 
     @Test
-    @Sampled(oneIn = 1)
     void waitsForBackupThenRestoresItWithoutLogin() throws Exception {
         EtcdRestoreDrill drill = drill("n".repeat(48), latest(), "storageClassName: fast");
         awaitReason(drill, "WaitingForBackup");
@@ -138,7 +135,6 @@ class DrillRunsIT {
     }
 
     @Test
-    @Sampled(oneIn = 1)
     void marksOnlyDamagedBackupAndPassesOverIt() throws Exception {
         PreparedSnapshot snapshot = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6);
         var older = fixture.storeSnapshot("etcd", "a", snapshot, UnaryOperator.identity());

@@ -10,7 +10,6 @@ import dev.rekindle.api.restore.PreflightReport.Obstacle;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.TestCertificates;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -45,7 +44,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the login check with a real snapshot, bucket and API server. */
 @ApiServer
-@Sampled(oneIn = 8)
 class LoginIT {
     private static final String OLD_PASSWORD = SnapshotShape.ROOT_PASSWORD;
     private static final String NEW_PASSWORD = "changed after the backup";

@@ -17,7 +17,6 @@ import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.PreparedSnapshot;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ForeignKind;
@@ -49,7 +48,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the preflight with a real API server, the shipped policies, and real snapshots in a bucket. */
 @ApiServer
-@Sampled(oneIn = 4)
 class PreflightIT {
     private static final PreparedSnapshot SNAPSHOT = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6);
     private static final String SPEC = """

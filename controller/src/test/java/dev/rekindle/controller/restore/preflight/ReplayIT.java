@@ -30,7 +30,6 @@ import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Lzw;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TestCa;
 import dev.rekindle.testing.TestCa.Validity;
 import dev.rekindle.testing.gcs.FakeGcs;
@@ -64,7 +63,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores that apply changes to a full backup, up to the ticket, from which the real init container restores a real etcd. */
 @ApiServer
-@Sampled(oneIn = 6)
 class ReplayIT {
     private static final String AT_20_SECONDS = "time: '2026-11-27T03:16:20Z'";
 

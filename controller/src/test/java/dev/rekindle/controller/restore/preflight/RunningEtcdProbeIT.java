@@ -23,7 +23,6 @@ import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.PreparedSnapshot;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.TestCertificates;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -53,7 +52,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the preflight queries a real running etcd for its data and version. */
 @ApiServer
-@Sampled(oneIn = 8)
 class RunningEtcdProbeIT {
     private static final PreparedSnapshot SNAPSHOT = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6);
     private static final String UNTAGGED = "registry.example/etcd@sha256:" + "0".repeat(64);

@@ -17,7 +17,6 @@ import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.PreparedSnapshot;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -78,7 +77,6 @@ class SnapshotSourcesIT {
 
     @ParameterizedTest
     @EnumSource(names = {"MANY_KEYS", "LARGE_VALUES", "DELETES_AND_COMPACTIONS"})
-    @Sampled(oneIn = 8)
     void readsRevisionOfLargeGzipWithoutManifest(SnapshotShape shape) throws ProblemException, IOException {
         PreparedSnapshot snapshot = shape.of(EtcdVersion.V3_6);
         var packed = new ByteArrayOutputStream();

@@ -12,7 +12,6 @@ import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
 import dev.rekindle.controller.restore.target.ObservedTarget.TargetPresence;
 import dev.rekindle.controller.restore.target.Targets.RestoreLock;
 import dev.rekindle.controller.status.ProblemException;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how targets are observed on a real API server. */
 @ApiServer
-@Sampled(oneIn = 2)
 class TargetsIT {
     private PreflightFixture fixture;
 

@@ -9,7 +9,6 @@ import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
 import dev.rekindle.controller.restore.steps.InstalledApi;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -27,7 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Without mutating policies, a plain StatefulSet is restored through its template and other targets are rejected. */
 @ApiServer(mutation = ApiServer.Mutation.UNKNOWN)
-@Sampled(oneIn = 4)
 class TemplatePreflightIT {
     private static final String SPEC = """
             source: {backup: {name: nightly}}

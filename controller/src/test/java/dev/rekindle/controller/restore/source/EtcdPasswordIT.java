@@ -12,7 +12,6 @@ import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
 import dev.rekindle.testing.MemberPlan;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +61,6 @@ class EtcdPasswordIT {
     /** Replaces the old hash in the snapshot's bytes; both have the same length. */
     @ParameterizedTest
     @EnumSource(EtcdVersion.class)
-    @Sampled(oneIn = 4)
     void etcdAcceptsHash(EtcdVersion version) throws IOException {
         Path snapshot = SnapshotShape.AUTH.of(version).file();
         String before;

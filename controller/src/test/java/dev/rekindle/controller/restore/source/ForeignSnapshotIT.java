@@ -10,7 +10,6 @@ import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.snapshot.SnapshotReport.Authentication;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.PreparedSnapshot;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Sampled(oneIn = 2)
 class ForeignSnapshotIT {
     private static final EtcdVersion ANY = EtcdVersion.V3_6;
 

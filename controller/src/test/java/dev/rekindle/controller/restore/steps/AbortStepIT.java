@@ -12,7 +12,6 @@ import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Test;
 
 /** An aborted restore cleans up and reports the state of its target. */
 @ApiServer
-@Sampled(oneIn = 8)
 class AbortStepIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

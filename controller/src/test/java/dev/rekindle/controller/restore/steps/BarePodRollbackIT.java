@@ -12,7 +12,6 @@ import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
  * command from the status.
  */
 @ApiServer
-@Sampled(oneIn = 8)
 class BarePodRollbackIT {
     private static final Duration SOON = Duration.ofMinutes(1);
 

@@ -14,7 +14,6 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.LoopbackPort;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.TcpFaultProxy;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.Test;
 
 /** A restore ends, and says what it saw, whatever the API servers and the nodes do. */
 @ApiServer
-@Sampled(oneIn = 8)
 class DeadlinesIT {
     private static final Duration SOON = Duration.ofMinutes(1);
 

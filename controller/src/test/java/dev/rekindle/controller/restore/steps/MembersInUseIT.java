@@ -39,7 +39,6 @@ import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
 import dev.rekindle.testing.PreparedSnapshot;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -66,7 +65,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Verification passes on idle members, also while clients write and compact, and never blocks large members. */
-@Sampled(oneIn = 4)
 class MembersInUseIT {
     private static final String TOKEN = "fresh";
     private static final long BUMP = 1_000_000;

@@ -14,7 +14,6 @@ import dev.rekindle.controller.restore.steps.OrderedReadyFixture.Kubelet;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.CrashingClient;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -30,13 +29,11 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** OrderedReady pods whose readiness needs a quorum start without the probe and get it back before the restore ends. */
 @ApiServer
-@Sampled(oneIn = 8)
 class OrderedRestoreIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 
@@ -165,21 +162,11 @@ class OrderedRestoreIT {
     }
 
     @Test
-    void resumesAfterSampledKills() throws InterruptedException {
-        resumes(Sample.oneIn(5));
-    }
-
-    @Tag("soak")
-    @Test
-    void resumesAfterKillAtEverySecondOrThirdWrite() throws InterruptedException {
-        resumes(Sample.ALL);
-    }
-
-    private void resumes(Sample killed) throws InterruptedException {
+    void resumesAfterKills() throws InterruptedException {
         fixture.pinned();
         runUntil(1000, () -> fixture.createdPods().size() == 3);
 
-        runToEndWithKills(killed, 8);
+        runToEndWithKills(Sample.oneIn(5), 8);
 
         assertEnded(RestorePhase.COMPLETED, Reason.COMPLETED);
         assertThat(fixture.createdPods().subList(3, fixture.createdPods().size()))
@@ -187,22 +174,12 @@ class OrderedRestoreIT {
     }
 
     @Test
-    void rollsBackAfterSampledKills() throws InterruptedException {
-        rollsBack(Sample.oneIn(5, 1));
-    }
-
-    @Tag("soak")
-    @Test
-    void rollsBackAfterKillAtEverySecondOrThirdWrite() throws InterruptedException {
-        rollsBack(Sample.ALL);
-    }
-
-    private void rollsBack(Sample killed) throws InterruptedException {
+    void rollsBackAfterKills() throws InterruptedException {
         fixture.pinned();
         fixture.kubelet(Kubelet.RESTORES_BAD_DATA);
         runUntil(1000, this::allAreRollingBack);
 
-        runToEndWithKills(killed, 5);
+        runToEndWithKills(Sample.oneIn(5, 1), 5);
 
         assertEnded(RestorePhase.ROLLED_BACK, Reason.PROOF_FAILED);
         assertThat(lastThree()).isEqualTo(ONE_AFTER_THE_OTHER);

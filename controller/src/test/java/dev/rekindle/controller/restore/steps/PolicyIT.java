@@ -11,7 +11,6 @@ import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /** A restore on an API server that injects unreliably or not at all. */
 @ApiServer
-@Sampled(oneIn = 8)
 class PolicyIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

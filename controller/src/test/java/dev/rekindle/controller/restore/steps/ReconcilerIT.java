@@ -22,7 +22,6 @@ import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -45,7 +44,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A restore under JOSDK, from its creation on. */
 @ApiServer
-@Sampled(oneIn = 2)
 class ReconcilerIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

@@ -10,7 +10,6 @@ import dev.rekindle.controller.restore.state.PodWatches;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.CrashingClient;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -22,14 +21,12 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** If a controller is killed before any one of its writes, the next one can finish the restore. */
 @ApiServer
-@Sampled(oneIn = 8)
 class RestartIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 
@@ -71,25 +68,17 @@ class RestartIT {
     }
 
     static List<Integer> writes() {
-        return IntStream.range(0, WRITES).boxed().toList();
-    }
-
-    static List<Integer> someWrites() {
-        return Sample.oneIn(5).of(writes());
+        return Sample.oneIn(5).of(IntStream.range(0, WRITES).boxed().toList());
     }
 
     static List<Integer> writesThereAndBack() {
-        return IntStream.range(0, WRITES_WITH_ROLLBACK).boxed().toList();
-    }
-
-    static List<Integer> someWritesThereAndBack() {
-        return Sample.oneIn(5, 1).of(writesThereAndBack());
+        return Sample.oneIn(5, 1)
+                .of(IntStream.range(0, WRITES_WITH_ROLLBACK).boxed().toList());
     }
 
     @ParameterizedTest
-    @MethodSource("someWrites")
-    void completesAfterSampledKills(int writes, KubernetesApi api, TestNamespace namespace)
-            throws InterruptedException {
+    @MethodSource("writes")
+    void completesAfterAKill(int writes, KubernetesApi api, TestNamespace namespace) throws InterruptedException {
         SingleMemberFixture fixture = pinned(api, namespace);
 
         runToEndWithOneKill(fixture, writes, fixture::simulate);
@@ -97,31 +86,14 @@ class RestartIT {
         assertCompleted(fixture);
     }
 
-    @Tag("soak")
     @ParameterizedTest
-    @MethodSource("writes")
-    void completesAfterKillAtEachWrite(int writes, KubernetesApi api, TestNamespace namespace)
-            throws InterruptedException {
-        completesAfterSampledKills(writes, api, namespace);
-    }
-
-    @ParameterizedTest
-    @MethodSource("someWritesThereAndBack")
-    void rollsBackAfterSampledKills(int writes, KubernetesApi api, TestNamespace namespace)
-            throws InterruptedException {
+    @MethodSource("writesThereAndBack")
+    void rollsBackAfterAKill(int writes, KubernetesApi api, TestNamespace namespace) throws InterruptedException {
         SingleMemberFixture fixture = pinned(api, namespace);
 
         runToEndWithOneKill(fixture, writes, fixture::simulateWithBadData);
 
         assertRolledBack(fixture);
-    }
-
-    @Tag("soak")
-    @ParameterizedTest
-    @MethodSource("writesThereAndBack")
-    void rollsBackAfterKillAtEachWrite(int writes, KubernetesApi api, TestNamespace namespace)
-            throws InterruptedException {
-        rollsBackAfterSampledKills(writes, api, namespace);
     }
 
     private static SingleMemberFixture pinned(KubernetesApi api, TestNamespace namespace) {

@@ -33,7 +33,6 @@ import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.ExpectedKeyspace;
 import dev.rekindle.testing.KvHash;
 import dev.rekindle.testing.PreparedSnapshot;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -53,7 +52,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Without a manifest, a restored etcd is compared with what the init container computed from the snapshot. */
 @ApiServer
-@Sampled(oneIn = 4)
 class RestoredHashIT {
     private static final PreparedSnapshot SNAPSHOT = SnapshotShape.DELETES_AND_COMPACTIONS.of(EtcdVersion.V3_6);
     private static final ExpectedKeyspace EXPECTED = SNAPSHOT.expected();

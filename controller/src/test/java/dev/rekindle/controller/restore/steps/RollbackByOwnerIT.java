@@ -8,7 +8,6 @@ import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -34,7 +33,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * its location.
  */
 @ApiServer
-@Sampled(oneIn = 8)
 class RollbackByOwnerIT {
     private static final Duration SOON = Duration.ofMinutes(1);
 

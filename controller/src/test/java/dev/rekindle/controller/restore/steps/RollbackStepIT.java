@@ -21,7 +21,6 @@ import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -39,7 +38,6 @@ import org.junit.jupiter.api.Test;
 
 /** An in-place restore that fails verification is rolled back, unless the spec disables that. */
 @ApiServer
-@Sampled(oneIn = 8)
 class RollbackStepIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

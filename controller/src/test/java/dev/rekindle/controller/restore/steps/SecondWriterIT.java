@@ -10,7 +10,6 @@ import dev.rekindle.controller.restore.state.PodWatches;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** Another writer keeps updating the StatefulSet during template injection. */
 @ApiServer(mutation = ApiServer.Mutation.UNKNOWN)
-@Sampled(oneIn = 8)
 class SecondWriterIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

@@ -11,7 +11,6 @@ import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.CrashingClient;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -34,7 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The snapshot is staged beside the running etcd if that is possible, and an unused copy is deleted. */
 @ApiServer
-@Sampled(oneIn = 4)
 class StagingIT {
     private static final String STAGE = "Stage --ticket-dir";
     private static final String UNSTAGE = "Unstage --staged-dir";

@@ -11,7 +11,6 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.CrashingClient;
 import dev.rekindle.testing.kubernetes.ForeignKind;
@@ -36,7 +35,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Clients are down whenever etcd is, and come back however the restore ends and wherever its controller is killed. */
 @ApiServer
-@Sampled(oneIn = 2)
 class StopClientsIT {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String HYPERSHIFT = "hypershift.openshift.io/v1beta1";
@@ -82,7 +80,6 @@ class StopClientsIT {
 
     @ParameterizedTest
     @MethodSource("someWrites")
-    @Sampled(oneIn = 1)
     void resumesAfterKill(int writes) {
         assertThat(run(writes, fixture::simulate, this::hasEnded))
                 .as("survived")

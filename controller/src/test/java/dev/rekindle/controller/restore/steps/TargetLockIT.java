@@ -13,7 +13,6 @@ import dev.rekindle.controller.restore.state.TargetLock.LockOutcome;
 import dev.rekindle.controller.restore.target.Targets.RestoreLock;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 @ApiServer
-@Sampled(oneIn = 2)
 class TargetLockIT {
     private EtcdProcess etcd;
     private SingleMemberFixture fixture;

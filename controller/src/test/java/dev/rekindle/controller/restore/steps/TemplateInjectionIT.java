@@ -18,7 +18,6 @@ import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.Await;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -48,7 +47,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Template injection adds what the policy would add, and reverts all of it. */
 @ApiServer
-@Sampled(oneIn = 2)
 class TemplateInjectionIT {
     private static final Path SETS = Path.of("..", "test", "e2e", "src", "test", "resources", "plain");
     private static final Duration SOON = Duration.ofMinutes(3);

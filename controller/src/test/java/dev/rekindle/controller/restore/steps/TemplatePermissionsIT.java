@@ -10,7 +10,6 @@ import dev.rekindle.controller.restore.state.PodWatches;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** The installed RBAC rules suffice for template injection. {@code RightsIT} covers admission injection. */
 @ApiServer(mutation = ApiServer.Mutation.UNKNOWN)
-@Sampled(oneIn = 8)
 class TemplatePermissionsIT {
     private static final String SYSTEM = "rekindle-system";
     private static final Path CONFIG = Path.of("..", "config");

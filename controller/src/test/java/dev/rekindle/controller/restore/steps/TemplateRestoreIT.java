@@ -13,7 +13,6 @@ import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.CrashingClient;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -30,7 +29,6 @@ import java.time.Instant;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,7 +38,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * unchanged.
  */
 @ApiServer(mutation = ApiServer.Mutation.UNKNOWN)
-@Sampled(oneIn = 8)
 class TemplateRestoreIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 
@@ -150,39 +147,19 @@ class TemplateRestoreIT {
     }
 
     @Test
-    void resumesAfterSampledKills() throws InterruptedException {
-        resumes(Sample.oneIn(5));
-    }
-
-    @Tag("soak")
-    @Test
-    void resumesAfterKillAtEverySecondOrThirdWrite() throws InterruptedException {
-        resumes(Sample.ALL);
-    }
-
-    private void resumes(Sample killed) throws InterruptedException {
+    void resumesAfterKills() throws InterruptedException {
         fixture.pinnedByTemplate();
 
-        runToEndWithKills(killed, 8, fixture::simulate);
+        runToEndWithKills(Sample.oneIn(5), 8, fixture::simulate);
 
         assertEnded(RestorePhase.COMPLETED, Reason.COMPLETED);
     }
 
     @Test
-    void rollsBackAfterSampledKills() throws InterruptedException {
-        rollsBack(Sample.oneIn(5, 1));
-    }
-
-    @Tag("soak")
-    @Test
-    void rollsBackAfterKillAtEverySecondOrThirdWrite() throws InterruptedException {
-        rollsBack(Sample.ALL);
-    }
-
-    private void rollsBack(Sample killed) throws InterruptedException {
+    void rollsBackAfterKills() throws InterruptedException {
         fixture.pinnedByTemplate();
 
-        runToEndWithKills(killed, 12, fixture::simulateWithBadData);
+        runToEndWithKills(Sample.oneIn(5, 1), 12, fixture::simulateWithBadData);
 
         assertEnded(RestorePhase.ROLLED_BACK, Reason.PROOF_FAILED);
     }

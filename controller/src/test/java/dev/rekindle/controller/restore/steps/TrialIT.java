@@ -16,7 +16,6 @@ import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.CrashingClient;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -38,7 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An in-place restore does not stop a running etcd before a trial pod has read the snapshot on the member's node. */
 @ApiServer
-@Sampled(oneIn = 8)
 class TrialIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

@@ -13,7 +13,6 @@ import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Members of a cluster of three are protected for as long as they have a quorum. */
 @ApiServer
-@Sampled(oneIn = 4)
 class TrialQuorumIT {
     private static final String FAILED = """
             {terminated: {exitCode: 255, reason: Error, message: "exec /jre/bin/java: exec format error"}}""";

@@ -11,7 +11,6 @@ import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An undo of three members at each stage of a restore. Every wait starts a new controller. */
 @ApiServer
-@Sampled(oneIn = 8)
 class UndoStepIT {
     private static EtcdCluster etcd;
 

@@ -8,7 +8,6 @@ import dev.rekindle.controller.restore.state.PodWatches;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
  * volume cannot be measured.
  */
 @ApiServer
-@Sampled(oneIn = 4)
 class VolumeTrialsIT {
     private static final String TOO_LITTLE = """
             {"terminated": {"exitCode": 0, "reason": "Completed", "message": "{\\"freeBytes\\":1500,\\"reservedBytes\\":1000,\\"kept\\":[\

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
+import dev.rekindle.testing.Seed;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -13,7 +14,7 @@ class ProtobufTreeTest {
     private static final List<String> KINDS =
             List.of("Secret", "ConfigMap", "Service", "StatefulSet", "CronJob", "PersistentVolume", "Unknown");
 
-    private final Random random = new Random(1);
+    private final Random random = new Random(Seed.of(1));
 
     @Test
     void losesNoField() throws Exception {

@@ -22,7 +22,6 @@ import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -63,7 +62,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @ApiServer
 @Isolated("sets system properties")
-@Sampled(oneIn = 4)
 class StoreOptionsIT {
     private static final String KEY = "/options/restored";
 

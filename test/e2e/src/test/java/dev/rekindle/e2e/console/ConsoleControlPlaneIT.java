@@ -4,7 +4,6 @@ import static dev.rekindle.e2e.console.ReportedCluster.verified;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.ReportedNodes;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.Test;
 
 /** The pages of the cluster's own etcd. */
 @ApiServer
-@Sampled(oneIn = 8)
 class ConsoleControlPlaneIT {
     private static final String PAGE = "/etcds/rekindle-nodes/nodes/control-plane";
     private static final List<String> NODES = List.of("m1", "m2", "m3");

@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rekindle.console.page.Display;
 import dev.rekindle.console.page.EtcdId;
 import dev.rekindle.testing.Await;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFaultProxy;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -39,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the pages show, and to whom. */
 @ApiServer
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Sampled(oneIn = 8)
 class ConsolePagesIT {
     private static final String MARKUP =
             "<img src=x onerror=alert(1)></td></pre><script>alert(2)</script> \"a\" 'b' &amp;";

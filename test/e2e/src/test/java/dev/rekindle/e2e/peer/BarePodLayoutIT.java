@@ -2,7 +2,6 @@ package dev.rekindle.e2e.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.TestNamespace;
 import io.fabric8.kubernetes.api.model.Container;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.Test;
 
 /** The contract of upstream's bare-pod layout as seen from the API server, including its hazards. */
 @ApiServer
-@Sampled(oneIn = 4)
 class BarePodLayoutIT {
 
     @Test

@@ -2,7 +2,6 @@ package dev.rekindle.e2e.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.TestNamespace;
 import io.fabric8.kubernetes.api.model.Container;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** The contract of upstream's StatefulSet layout as seen from the API server. */
 @ApiServer
-@Sampled(oneIn = 4)
 class StatefulSetLayoutIT {
     private KubernetesClient client;
     private String namespace;

@@ -11,7 +11,6 @@ import dev.rekindle.testing.Command;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.RunningCommand;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs two {@code restore-localize} processes on one data directory, as when a pod is replaced before the old one has
  * exited.
  */
-@Sampled(oneIn = 8)
 class TwoRestoresIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
 

@@ -73,8 +73,7 @@ class ConformanceIT {
     }
 
     /**
-     * Returns every shape for the newest version, and the version-dependent shapes for one older version sampled by
-     * commit.
+     * Returns every shape for the newest version, and the version-dependent shapes for a sample of the older ones.
      */
     static Stream<PreparedSnapshot> sampledSnapshots() {
         var older = Arrays.stream(EtcdVersion.values())

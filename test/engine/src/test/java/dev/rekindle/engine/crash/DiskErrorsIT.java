@@ -6,7 +6,6 @@ import dev.rekindle.engine.LocalizeResult;
 import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +43,7 @@ class DiskErrorsIT {
     @EnumSource(names = {"ENOSPC", "EIO", "EROFS"})
     void reportsErrorAndRecoversAtSampledCalls(Fault fault) throws IOException {
         try (var fixture = fixture(InitialVolume.EMPTY)) {
-            assertInvariants(fixture, fault, Sample.oneIn(8, FAULTS.indexOf(fault)));
+            assertInvariants(fixture, fault, new Sample(FAULTS.indexOf(fault), 8));
         }
     }
 
@@ -84,7 +83,6 @@ class DiskErrorsIT {
     }
 
     @Test
-    @Sampled(oneIn = 2)
     void reportsFullVolumeAndRecovers() throws IOException {
         try (var fixture = fixture(InitialVolume.EMPTY)) {
             var volume = new FullVolume(fixture);

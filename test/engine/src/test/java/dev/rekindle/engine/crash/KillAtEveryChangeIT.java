@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,18 +36,17 @@ class KillAtEveryChangeIT {
 
     @Test
     void isAtomicOnEmptyVolume() throws IOException {
-        sweep(restoreLocalize, InitialVolume.EMPTY, Sample.oneIn(8));
+        sweep(restoreLocalize, InitialVolume.EMPTY, new Sample(0, 8));
     }
 
     @Test
     void isAtomicOverOldData() throws IOException {
-        sweep(restoreLocalize, withOldData(), Sample.oneIn(8, 1));
+        sweep(restoreLocalize, withOldData(), new Sample(1, 8));
     }
 
     @Test
-    @Sampled(oneIn = 4)
     void isAtomicWithStagedSnapshot() throws IOException {
-        sweep(restoreLocalize, withStaged(), Sample.oneIn(8, 3));
+        sweep(restoreLocalize, withStaged(), new Sample(3, 8));
     }
 
     @Tag("soak")
@@ -60,7 +58,7 @@ class KillAtEveryChangeIT {
     /** Without an atomic swap there is no member between the two renames. The next run completes the restore. */
     @Test
     void recoversWithoutAtomicSwap() throws IOException {
-        sweep(restoreLocalize.withoutExchange(), withOldData(), Sample.oneIn(8, 2));
+        sweep(restoreLocalize.withoutExchange(), withOldData(), new Sample(2, 8));
     }
 
     @Tag("soak")
@@ -104,7 +102,6 @@ class KillAtEveryChangeIT {
 
     /** Shows that this suite detects a non-atomic restore. */
     @Test
-    @Sampled(oneIn = 4)
     void detectsPartialRestoreByEtcdutl() throws IOException {
         try (var fixture = peer(origin)) {
             var outcomes = FaultSweep.sample(fixture, SAMPLED);

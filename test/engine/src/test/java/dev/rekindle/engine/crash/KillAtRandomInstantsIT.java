@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Seed;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sends SIGKILL at random times, once or repeatedly, then reruns the command. */
 @TestInstance(Lifecycle.PER_CLASS)
 class KillAtRandomInstantsIT {
-    private static final long SEED = 20_261_121;
+    private static final long SEED = Seed.of(20_261_121);
     private static final int MEBIBYTE = 1 << 20;
 
     @TempDir
@@ -33,12 +34,12 @@ class KillAtRandomInstantsIT {
 
     @Test
     void recoversFromRandomKill() throws IOException {
-        kill(InitialVolume.EMPTY, 15, 1, Sample.oneIn(5));
+        kill(InitialVolume.EMPTY, 15, 1, new Sample(0, 5));
     }
 
     @Test
     void recoversFromKillDuringRecovery() throws IOException {
-        kill(oldData(), 15, 2, Sample.oneIn(5));
+        kill(oldData(), 15, 2, new Sample(0, 5));
     }
 
     @Tag("soak")

@@ -10,7 +10,6 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.PrivateMount;
-import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -27,7 +26,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the staging pod's process with signals, failing system calls, and volumes that it cannot use. */
-@Sampled(oneIn = 4)
 class StagingFaultsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 

@@ -1,7 +1,6 @@
 package dev.rekindle.engine.generations;
 
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sample;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,20 +32,19 @@ class OtherClusterIT {
 
     @Tag("soak")
     @ParameterizedTest
-    @MethodSource("all")
-    void restoresEveryKeyForEveryChange(Change change, @TempDir Path work) throws Exception {
+    @MethodSource("others")
+    void restoresEveryKeyOnTheOtherVersions(Change change, @TempDir Path work) throws Exception {
         restore(change, work);
     }
 
-    /** Samples one upgrade and one size change. */
     static Stream<Change> some() {
-        return Stream.concat(
-                Sample.oneIn(3).of(UPGRADES).stream(), Sample.oneIn(3, 1).of(sizes(EtcdVersion.V3_6)).stream());
+        return Stream.concat(UPGRADES.stream(), sizes(EtcdVersion.V3_6).stream());
     }
 
-    static Stream<Change> all() {
-        return Stream.concat(
-                UPGRADES.stream(), Stream.of(EtcdVersion.values()).flatMap(version -> sizes(version).stream()));
+    static Stream<Change> others() {
+        return Stream.of(EtcdVersion.values())
+                .filter(version -> version != EtcdVersion.V3_6)
+                .flatMap(version -> sizes(version).stream());
     }
 
     private static List<Change> sizes(EtcdVersion version) {

@@ -11,7 +11,7 @@ import dev.rekindle.testing.BboltCli;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
+import dev.rekindle.testing.Seed;
 import dev.rekindle.testing.SnapshotFacts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,9 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests snapshots that have a valid checksum but differ from the backup. */
-@Sampled(oneIn = 4)
 class ForgeryIT {
-    private static final long SEED = 20_261_121;
+    private static final long SEED = Seed.of(20_261_121);
     private static final int KEYS = 100;
     private static final OptionalLong UNKNOWN = OptionalLong.empty();
 

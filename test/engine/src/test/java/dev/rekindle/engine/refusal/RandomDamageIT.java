@@ -6,6 +6,7 @@ import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.snapshot.ScanOptions;
 import dev.rekindle.snapshot.SnapshotScanner;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Seed;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,14 +18,14 @@ import org.junit.jupiter.api.Test;
 
 /** Flips single random bits in a 100 MB snapshot. */
 class RandomDamageIT {
-    private static final long SEED = 20_261_121;
+    private static final long SEED = Seed.of(20_261_121);
     private static final int FLIPS = 10_000;
     private static final int CHUNK = 1 << 20;
     private static final int AT_A_TIME = 2;
 
     @Test
     void rejectsSampledBitFlips() throws Exception {
-        assertRefused(Sample.oneIn(200));
+        assertRefused(new Sample(0, 200));
     }
 
     @Tag("soak")

@@ -13,7 +13,6 @@ import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
-import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +23,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests resetting root's password from the ticket, without changing other users. */
-@Sampled(oneIn = 4)
 class NewPasswordIT {
     private static final String OLD = "the old password";
     private static final String NEW = "the new password";

@@ -7,6 +7,7 @@ import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Seed;
 import dev.rekindle.testing.Workload;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs a seeded workload of puts, deletes, transactions, leases and compactions, then snapshots, restores and boots.
- * Each test is named after its seed. To reproduce one, set the first seed with {@code -Drekindle.seed=SEED}.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class RoundTripIT {
@@ -40,15 +40,13 @@ class RoundTripIT {
         roundTrip(seed, work);
     }
 
-    /** Returns fixed seeds, so that a new failure points to a code change. */
     static LongStream someSeeds() {
-        long first = Long.getLong("rekindle.seed", 1000);
+        long first = Seed.of(1000);
         return LongStream.range(first, first + 10);
     }
 
-    /** Returns different seeds on each run. */
     static LongStream manySeeds() {
-        long first = Long.getLong("rekindle.seed", new SplittableRandom().nextLong(1L << 40));
+        long first = Seed.of(2000);
         return LongStream.range(first, first + 500);
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TestCache;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the test API server has the features of a real cluster's. */
 @ApiServer(servers = 2)
-@Sampled(oneIn = 8)
 class ApiServerIT {
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final int FORBIDDEN = 403;

@@ -6,7 +6,6 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
-import dev.rekindle.testing.Sampled;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +19,6 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** After the last test or a failed start, logs of failures are printed and no process remains. */
 @Isolated("it listens to System.err")
-@Sampled(oneIn = 8)
 class ApiServerShutdownIT {
 
     @Test

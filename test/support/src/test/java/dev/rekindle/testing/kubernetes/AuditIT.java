@@ -3,13 +3,11 @@ package dev.rekindle.testing.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.rekindle.testing.Sampled;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import org.junit.jupiter.api.Test;
 
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
-@Sampled(oneIn = 8)
 class AuditIT {
 
     @Test

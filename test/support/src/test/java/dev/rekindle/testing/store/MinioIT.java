@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TestCertificates;
 import java.net.ConnectException;
 import java.nio.file.Path;
@@ -13,7 +12,6 @@ import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Sampled(oneIn = 8)
 class MinioIT extends S3ServerContract {
     private static final S3Request LIST = S3Request.of("GET", "/");
 
