@@ -1,4 +1,4 @@
-# Each job calls one script of hack/, so the same command repeats it on any machine.
+# Each job calls one script, so the same command repeats it on any machine.
 # The scripts run as root, because they install missing packages and Ubuntu restricts user namespaces.
 name: CI
 
@@ -38,7 +38,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/set-up
-      - run: sudo -E env "PATH=$PATH" hack/test --no-cluster
+      - run: sudo -E env "PATH=$PATH" bash .ci/run
 
   kind:
     runs-on: ubuntu-24.04
@@ -48,26 +48,26 @@ jobs:
       - uses: ./.github/actions/set-up
       - run: sudo -E env "PATH=$PATH" hack/e2e --images
 
-  # The three parts of hack/nightly run side by side, because GitHub ends a job after six hours.
+  # The parts of hack/nightly run side by side, because GitHub ends a job after six hours. The part e2e has the tests on three nodes.
   nightly:
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     strategy:
       fail-fast: false
       matrix:
-        script: [hack/soak, hack/e2e, hack/readme]
+        part: [test, soak, e2e, readme]
     steps:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0
       - uses: ./.github/actions/set-up
-      - run: sudo -E env "PATH=$PATH" ${{ matrix.script }}
+      - run: sudo -E env "PATH=$PATH" hack/nightly ${{ matrix.part }}
 
   # The tag release-1.2.0 asks for a release. hack/release creates v1.2.0, a commit on top of it with the digests of the images.
   release:
     if: github.event_name == 'push' && github.ref_type == 'tag'
-    needs: [unit, integration, kind]
+    needs: [unit, integration, kind, nightly]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:
