@@ -9,6 +9,7 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.CopyReport;
 import dev.rekindle.api.backup.EtcdBackup;
+import dev.rekindle.api.backup.EtcdBackupSpec;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.controller.backup.CopyScheduler.CopyDecision;
 import dev.rekindle.controller.status.ProblemException;
@@ -142,6 +143,24 @@ class CopyDecisionTest {
         EtcdBackup failed = failedAt(complete("b"), 4);
 
         assertThat(condition(at(failed, 20).started("b"))).isEqualTo(condition(failed));
+    }
+
+    @Test
+    void deletesCompleteCopyOnlyWithPolicyDelete() {
+        assertThat(BackupFinalizer.isNeeded(copiedWithPolicy("Retain"))).isFalse();
+        assertThat(BackupFinalizer.isNeeded(copiedWithPolicy("Delete"))).isTrue();
+    }
+
+    /** The status names no original object, so only the copy can need a cleanup. */
+    private static EtcdBackup copiedWithPolicy(String policy) {
+        EtcdBackup backup = at(at(complete("b"), 0).started("b"), 6).copied("b", stored("b"));
+        backup.setSpec(Serialization.unmarshal("""
+                source: {statefulSet: {name: prod}}
+                destination: {name: a}
+                copies: [b]
+                deletionPolicy: %s
+                """.formatted(policy), EtcdBackupSpec.class));
+        return backup;
     }
 
     private static EtcdBackup failedAt(EtcdBackup backup, int second) {

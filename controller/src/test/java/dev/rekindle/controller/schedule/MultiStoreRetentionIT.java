@@ -103,6 +103,30 @@ class MultiStoreRetentionIT {
                 .isNull();
     }
 
+    @Test
+    void keepsTheOnlyCopiedBackupBeyondKeepLast(
+            @ObjectStore(StoreServer.MINIO) S3Bucket bucket, @ObjectStore(StoreServer.MINIO) S3Bucket elsewhere) {
+        String second = fixture.site.destination(elsewhere);
+        fixture.create(fixture.site.destination(bucket), etcd.clientUrl(), "retention: {keepLast: 1, minAge: 0s}");
+        fixture.change("{\"spec\": {\"template\": {\"copies\": [\"" + second + "\"]}}}");
+        takes(1);
+        fixture.site.await(
+                fixture.name(1), "copied", status -> status.copies().stream().anyMatch(copy -> copy.object() != null));
+        fixture.site
+                .client()
+                .resources(EtcdBackupDestination.class)
+                .withName(second)
+                .delete();
+
+        takes(2);
+
+        assertThat(report().decisions())
+                .contains(new RetentionReport.Decided(
+                        fixture.name(1),
+                        RetentionAction.KEEP,
+                        "the newest backup with a copy in destination " + second));
+    }
+
     private void takes(int hour) {
         fixture.moveClockTo(hour, 0);
         fixture.reconcile();

@@ -8,6 +8,7 @@ import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
+import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -235,6 +236,25 @@ class BackupCommandsIT {
         assertThat(backup.getSpec().deletionPolicy()).isEqualTo(DeletionPolicy.DELETE);
         namespace.patch(backup, Map.of("metadata", Map.of("finalizers", List.of())));
         assertThat(namespace.visible(EtcdBackup.class)).isEmpty();
+    }
+
+    @Test
+    void keepingTheSnapshotOverridesThePolicyDelete() {
+        fixture.completedBackup("old");
+        namespace.patch(
+                namespace.require(EtcdBackup.class, "old"),
+                Map.of(
+                        "metadata",
+                        Map.of("finalizers", List.of(MetadataKeys.BACKUP_FINALIZER)),
+                        "spec",
+                        Map.of("deletionPolicy", DeletionPolicy.DELETE)));
+
+        CommandResult result = fixture.run(MANAGER, "delete old --snapshot keep -y --timeout 1ms");
+        EtcdBackup backup = namespace.require(EtcdBackup.class, "old");
+        namespace.patch(backup, Map.of("metadata", Map.of("finalizers", List.of())));
+
+        assertFails(result, 10, "still being deleted");
+        assertThat(backup.getSpec().deletionPolicy()).isEqualTo(DeletionPolicy.RETAIN);
     }
 
     private CommandResult schedule(String flags, Reason verdict) {

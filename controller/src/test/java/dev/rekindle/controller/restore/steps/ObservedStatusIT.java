@@ -20,8 +20,11 @@ import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -111,6 +114,43 @@ class ObservedStatusIT {
         assertThat(status.members()).extracting(RestoredMember::data).containsExactly("New");
         assertThat(fixture.lock()).isEmpty();
         assertThat(fixture.injection()).isEmpty();
+    }
+
+    @Test
+    void failsUntouchedIfTheRequiredBackupCannotBeTaken() {
+        fixture.pinnedWith("backupBefore: Required");
+        String pod = fixture.pod().orElseThrow().getMetadata().getUid();
+
+        EtcdRestoreStatus status = advanceUntil(fixture::simulate, one -> Boolean.TRUE.equals(one.terminal()));
+
+        assertThat(status.phase()).isEqualTo(RestorePhase.FAILED);
+        assertThat(status.message()).contains("is required, and was not taken", "was not touched");
+        assertThat(fixture.pod().orElseThrow().getMetadata().getUid()).isEqualTo(pod);
+    }
+
+    @Test
+    void keepsArchivesIfEtcdIsNotTheRestoredCluster() throws InterruptedException {
+        fixture.pinned();
+        EtcdRestoreStatus completed = advanceUntil(fixture::simulate, one -> Boolean.TRUE.equals(one.terminal()));
+        assertThat(completed.phase()).isEqualTo(RestorePhase.COMPLETED);
+        EtcdRestore restore = fixture.installed()
+                .admin()
+                .resource(fixture.restore())
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"deleteArchives\": true}}");
+        // The fixture has one etcd, so the recorded ID changes instead.
+        restore.setStatus(EtcdRestoreStatusBuilder.builder(completed)
+                .archives(List.of(new ArchiveReport(SingleMemberFixture.POD, ARCHIVE, null, "Kept", null)))
+                .aftermath(AftermathReportBuilder.builder(Objects.requireNonNull(completed.aftermath()))
+                        .clusterId("1")
+                        .build())
+                .build());
+
+        fixture.controller(fixture.installed().controller(), watches).reconcileEnded(restore);
+
+        assertThat(fixture.status().archives()).singleElement().satisfies(archive -> {
+            assertThat(archive.state()).isEqualTo("Failed");
+            assertThat(archive.message()).contains("not deleted: etcd runs as cluster " + fixture.clusterId());
+        });
     }
 
     private void pinned(Consumer<EtcdRestoreStatusBuilder> change) {
