@@ -9,6 +9,9 @@ import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.backup.manifest.ManifestVerifier;
 import dev.rekindle.backup.manifest.SignatureCheck;
 import dev.rekindle.backup.manifest.TestKey;
+import dev.rekindle.backup.member.ClusterSurvey;
+import dev.rekindle.backup.member.ClusterView;
+import dev.rekindle.backup.member.MemberChoice;
 import dev.rekindle.backup.spool.BlockingUpload;
 import dev.rekindle.backup.spool.Spool;
 import dev.rekindle.objectstore.ByteRange;
@@ -22,6 +25,7 @@ import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.file.FileStore;
+import dev.rekindle.testing.EtcdBinary;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import java.io.IOException;
@@ -36,6 +40,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -121,6 +126,30 @@ class BackupPipelineIT {
                     .singleElement()
                     .satisfies(entry -> assertThat(entry.signatureCheck())
                             .isEqualTo(new SignatureCheck.Signed(key.signer().keyId())));
+        }
+    }
+
+    @Test
+    void rejectsSnapshotThatLacksAnAcknowledgedWrite(@EtcdBinary EtcdProcess etcd) throws IOException {
+        long revision = etcd.api().put("k", "v");
+        BackupRequest request = request(etcd);
+        try (FileStore store = FileStore.open(directory);
+                var survey = new ClusterSurvey(request.endpoints(), request.connection(), request.options().discovery())) {
+            ClusterView seen = survey.inspect();
+            var source = MemberChoice.of(seen, Map.of()).chosen().orElseThrow();
+            var ahead = new ClusterView(seen.clusterId(), revision + 1, seen.members(), seen.alarms());
+            var attempt = new SnapshotAttempt(
+                    request,
+                    new SnapshotAttempt.Origin(ahead, source, survey.connection(source.member().id()).orElseThrow(), survey),
+                    store,
+                    new Publication(store, Optional.empty()),
+                    BackupListener.SILENT,
+                    InstantSource.fixed(TIME));
+
+            assertThatThrownBy(attempt::run)
+                    .isInstanceOfSatisfying(
+                            BackupException.class, e -> assertThat(e.reason()).isEqualTo(BackupException.Reason.STALE));
+            assertThat(store.list(ObjectPrefix.ROOT).objects()).isEmpty();
         }
     }
 

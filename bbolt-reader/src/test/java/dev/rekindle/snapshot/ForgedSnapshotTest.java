@@ -56,6 +56,13 @@ class ForgedSnapshotTest {
         assertRefused(bytes, kind);
     }
 
+    @Test
+    void rejectsMalformedRowBetweenValidOnes() {
+        BboltImage image = key(put(2), entry(row(3), "\12\5abc"), put(4));
+
+        assertRefused(withTrailer(image.bytes()), Kind.KEY_VALUE);
+    }
+
     static Stream<Arguments> trees() {
         return Stream.of(
                 arguments(

@@ -122,6 +122,21 @@ class ChangeLogTest {
     }
 
     @Test
+    void reportsADamagedSegmentAndCopiesTheOthers() throws IOException {
+        Path damaged = written.timeline(0, 100, 3).get(1);
+        byte[] bytes = Files.readAllBytes(damaged);
+        bytes[bytes.length - 1] ^= 1;
+        Files.write(damaged, bytes);
+        var copy = new WrittenLog(directory.resolve("copy"));
+
+        LogCopy.Result result = new LogCopy(written.log, copy.log, Optional.empty(), Optional.empty()).all();
+
+        assertThat(result.problems()).singleElement().asString().contains("0000000002.segment");
+        assertThat(result.segments()).isEqualTo(2);
+        assertThat(copy.log.list()).hasSize(2);
+    }
+
+    @Test
     void copiesOnlyEmptyPlainSegmentsIfEncryptionIsRequired() throws IOException {
         written.timeline(0, 100, 1);
         SegmentHeader last = written.log.header(written.log.list().getFirst()).header();

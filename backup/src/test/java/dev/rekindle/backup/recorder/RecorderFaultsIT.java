@@ -10,6 +10,7 @@ import dev.rekindle.backup.encoding.Recipients;
 import dev.rekindle.backup.etcd.Login;
 import dev.rekindle.backup.etcd.TlsFiles;
 import dev.rekindle.backup.log.LogIndex;
+import dev.rekindle.backup.log.LoggedRevision;
 import dev.rekindle.backup.log.Segment;
 import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.objectstore.ObjectPrefix;
@@ -159,6 +160,30 @@ class RecorderFaultsIT {
             recorded.assertRestores(etcd);
             assertThat(recorded.refused).hasPositiveValue();
             assertThat(recorded.events).noneMatch(event -> event.contains("another recorder"));
+        }
+    }
+
+    @Test
+    void storesASegmentThatTheStoreRefusedAtFirst(@EtcdBinary EtcdProcess etcd) throws IOException {
+        try (var recorded = new RecordedEtcd(directory, etcd.clientUrl())) {
+            recorded.start();
+            // After the pin, only a segment can meet the failure.
+            Path pins = directory.resolve("store").resolve(BackupKeys.pinsOf(ObjectPrefix.ROOT).value());
+            recorded.await("the pin of the base", _ -> Files.exists(pins));
+            recorded.storeDown = true;
+            long refused = etcd.api().put("k", "v");
+            recorded.awaitProblem("the store is down");
+
+            recorded.storeDown = false;
+            long later = etcd.api().put("k", "w");
+            Instant now = Instant.now();
+            recorded.await("the later change", status -> status.safeUntil().filter(now::isBefore).isPresent());
+            recorded.stop();
+
+            assertThat(recorded.segments())
+                    .flatMap(Segment::revisions)
+                    .map(LoggedRevision::number)
+                    .containsExactly(refused, later);
         }
     }
 

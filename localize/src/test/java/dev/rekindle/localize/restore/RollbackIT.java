@@ -58,6 +58,21 @@ class RollbackIT {
     }
 
     @Test
+    void putsTheOldFilesOfASeparateWalDirectoryBack() throws Exception {
+        oldMember("old");
+        Path wal = Files.createDirectory(directory.resolve("wal"));
+        Path old = Files.writeString(wal.resolve("old.wal"), "old");
+        var target = new Target(dataDir, Optional.of(wal), ExistingData.ARCHIVE, new Ownership.Inherited());
+        Restore.run(new RestoreRequest("t1", target, CrashScenario.content(snapshot)), disk, Progress.SILENT);
+        assertThat(old).doesNotExist();
+
+        assertThat(Rollback.run("t1", target, disk, Progress.SILENT)).isInstanceOf(RollbackResult.MovedBack.class);
+
+        assertThat(old).hasContent("old");
+        assertThat(CrashScenario.names(wal)).containsExactlyInAnyOrder(".rekindle", "old.wal");
+    }
+
+    @Test
     void hasNothingToDoTheSecondTime() throws Exception {
         oldMember("old");
         restore("t1");

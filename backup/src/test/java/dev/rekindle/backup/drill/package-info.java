@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.backup.drill;
+
+import org.jspecify.annotations.NullMarked;
