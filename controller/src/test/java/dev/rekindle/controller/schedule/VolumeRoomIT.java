@@ -97,11 +97,12 @@ class VolumeRoomIT {
         return name;
     }
 
-    /** Adds 100 kB for each step, in values so small that etcd's file has few free pages. */
+    /** Adds 100 kB for each step. It drops the free pages, whose number depends on the machine's load. */
     private static void grow(EtcdProcess etcd, int steps) {
         for (int i = 0; i < steps * 10; i++) {
             etcd.api().put("key", "x".repeat(9_500));
         }
+        etcd.api().maintenance().defragment();
     }
 
     /** Moves the clock, which starts one attempt, and reconciles its result. */
