@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rekindle.api.crd.GeneratedCrds;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the samples and the CRDs on a real API server. */
 @ApiServer
+@Slow
 class SamplesIT {
     private ResourceServer server;
 

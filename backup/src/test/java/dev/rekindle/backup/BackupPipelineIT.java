@@ -25,6 +25,7 @@ import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.file.FileStore;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdBinary;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Core
 class BackupPipelineIT {
     private static final Instant TIME = Instant.parse("2026-11-21T10:15:00.250Z");
     private static final BackupKeys KEYS = BackupKeys.of(new ObjectPrefix("etcd/"), "ns", "main", "daily", TIME);
@@ -134,13 +136,20 @@ class BackupPipelineIT {
         long revision = etcd.api().put("k", "v");
         BackupRequest request = request(etcd);
         try (FileStore store = FileStore.open(directory);
-                var survey = new ClusterSurvey(request.endpoints(), request.connection(), request.options().discovery())) {
+                var survey = new ClusterSurvey(
+                        request.endpoints(),
+                        request.connection(),
+                        request.options().discovery())) {
             ClusterView seen = survey.inspect();
             var source = MemberChoice.of(seen, Map.of()).chosen().orElseThrow();
             var ahead = new ClusterView(seen.clusterId(), revision + 1, seen.members(), seen.alarms());
             var attempt = new SnapshotAttempt(
                     request,
-                    new SnapshotAttempt.Origin(ahead, source, survey.connection(source.member().id()).orElseThrow(), survey),
+                    new SnapshotAttempt.Origin(
+                            ahead,
+                            source,
+                            survey.connection(source.member().id()).orElseThrow(),
+                            survey),
                     store,
                     new Publication(store, Optional.empty()),
                     BackupListener.SILENT,

@@ -14,6 +14,7 @@ import dev.rekindle.backup.member.MemberDiscovery;
 import dev.rekindle.backup.member.MemberScan;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.ClusterPlan;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdAlarm;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdMember;
@@ -181,6 +182,7 @@ class ClusterBackupIT {
     }
 
     /** etcd 3.5 checks for corruption every second here. It cannot identify the member, so the alarm has ID 0. */
+    @Core
     @Test
     void backsUpACorruptClusterOnlyFromAMajorityThatAgrees() throws IOException {
         try (EtcdCluster cluster = checkingEverySecond(EtcdVersion.V3_5, "--experimental-corrupt-check-time=1s")) {

@@ -22,6 +22,7 @@ import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.snapshot.ScanOptions;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.SnapshotScanner;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import java.io.IOException;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Backs up a real etcd to a directory with every encoding. */
+@Core
 class EncodedBackupIT {
     private static final Instant TIME = Instant.parse("2026-11-21T10:15:00.250Z");
     private static final PrivateKeys OPERATOR = PrivateKeys.generate();

@@ -18,6 +18,7 @@ import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.file.FileStore;
+import dev.rekindle.testing.Core;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Core
 class PublicationIT {
     private static final Instant TIME = Instant.parse("2026-11-16T02:00:00Z");
     private static final BackupKeys KEYS = BackupKeys.of(ObjectPrefix.ROOT, "ns", "main", "daily", TIME);

@@ -1,6 +1,7 @@
 package dev.rekindle.bbolt;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import dev.rekindle.testing.Slow;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Fuzzes the reader, which must reject the input or finish reading. A normal test run replays the seeds in {@code
  * src/test/resources}; with {@code JAZZER_FUZZ=1} in the environment Jazzer generates new ones.
  */
+@Slow
 class ReaderFuzzIT {
     @TempDir
     private static Path directory;

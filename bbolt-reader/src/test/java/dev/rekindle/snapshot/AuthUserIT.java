@@ -10,6 +10,7 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdctl;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.TxnOperation;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Looks up one user among many in real snapshots, with few page reads, and also from a stream. */
+@Slow
 class AuthUserIT {
     private static final int USERS = 400;
     private static final int KEYS = 20_000;

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
 import dev.rekindle.testing.PreparedSnapshot;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.SnapshotShape;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the key counts of every snapshot shape with those of the live etcd and of etcdutl. */
+@Slow
 class KeyCountsIT {
     private static final ScanOptions OPTIONS =
             ScanOptions.snapshot().trailer(TrailerPolicy.OPTIONAL).collectingRows(Scans.BUDGET);

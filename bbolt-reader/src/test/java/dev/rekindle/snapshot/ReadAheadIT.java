@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.rekindle.testing.Command;
+import dev.rekindle.testing.Core;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ class ReadAheadIT {
         }
     }
 
+    @Core
     @Test
     void leavesNoDescriptorOpen() throws IOException {
         long before = descriptorsOf(file);

@@ -2,6 +2,7 @@ package dev.rekindle.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdApi;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Snapshots of one real etcd at different times stand for members that were read at different times. */
+@Core
 class RowChecksumsIT {
     private static final long BUDGET = 1 << 20;
     private static final ScanOptions OPTIONS =

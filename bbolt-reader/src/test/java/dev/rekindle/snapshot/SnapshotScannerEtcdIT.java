@@ -8,6 +8,7 @@ import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
 import dev.rekindle.testing.KvHash;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.SnapshotStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +74,7 @@ class SnapshotScannerEtcdIT {
                 .liveKeys();
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource
     void hashesLikeTheServer(EtcdVersion version) throws Exception {

@@ -6,6 +6,7 @@ import dev.rekindle.testing.Boltgen;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
 import dev.rekindle.testing.KvHash;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.SnapshotStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scans real bbolt files in shapes that a local etcd does not produce, and compares with etcdutl. */
+@Slow
 class SnapshotScannerShapesIT {
     private static final ScanOptions ANY =
             ScanOptions.snapshot().trailer(TrailerPolicy.OPTIONAL).collectingRows(Scans.BUDGET);

@@ -10,6 +10,7 @@ import dev.rekindle.testing.Boltgen;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
 import dev.rekindle.testing.KvHash;
+import dev.rekindle.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Reads real bbolt files in shapes that a local etcd does not produce, and compares with etcdutl and {@code bbolt
  * check}.
  */
+@Slow
 class SnapshotShapesIT {
     @TempDir
     private Path directory;

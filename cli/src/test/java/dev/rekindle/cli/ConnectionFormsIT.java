@@ -3,6 +3,7 @@ package dev.rekindle.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.LoopbackPort;
@@ -67,6 +68,7 @@ class ConnectionFormsIT {
         etcd.close();
     }
 
+    @Core
     @Test
     void savesThroughSockets() {
         CommandLineRun plain = CommandLineRun.of("snapshot", "save", "--endpoints", socket("unix", "plain"), next())
@@ -84,6 +86,7 @@ class ConnectionFormsIT {
         save(https, client).orFail();
     }
 
+    @Core
     @Test
     void namesWhyClientCertificateIsRefused() {
         TestCa.Validity now = TestCa.Validity.now();
@@ -100,6 +103,7 @@ class ConnectionFormsIT {
                 .doesNotContain("requires a client certificate");
     }
 
+    @Core
     @ParameterizedTest
     @CsvSource({
         "snapshot restore s.db --endpoints h:1,      a restore contacts no etcd",

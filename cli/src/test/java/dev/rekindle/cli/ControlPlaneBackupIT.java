@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rekindle.cli.EtcdHosts.Host;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.Command;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backs up a node with its files, and follows the backup through the other commands. Only the layouts of the other distributions are simulated. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Core
 class ControlPlaneBackupIT {
     private static final String TOKEN = "K10-the-canary-token";
 

@@ -8,6 +8,7 @@ import dev.rekindle.backup.node.KeepPlan;
 import dev.rekindle.backup.node.KeptDrills;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.RunningCommand;
 import dev.rekindle.testing.TestCache;
@@ -137,6 +138,7 @@ class ControlPlaneDrillIT {
         hook.close();
     }
 
+    @Core
     @Test
     void readsSecretsWithTheBackupsKeyAndCallsNoWebhook() throws IOException {
         String backup = backUp("right", KEY);

@@ -6,6 +6,7 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.RunningCommand;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * addresses are replaced.
  */
 @TestInstance(Lifecycle.PER_CLASS)
+@Slow
 class ExamplesIT {
     private static final String PASSWORD = "correct horse";
     private static final Duration DEADLINE = Duration.ofMinutes(2);

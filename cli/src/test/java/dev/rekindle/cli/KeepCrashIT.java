@@ -22,6 +22,7 @@ import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
 import dev.rekindle.testing.RunningCommand;
 import dev.rekindle.testing.Seed;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFaultProxy;
 import dev.rekindle.testing.store.ObjectStore;
@@ -52,6 +53,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills {@code keep --continuous} while members restart, the store is cut off and etcd compacts. Then checks every second. */
+@Slow
 class KeepCrashIT {
     private static final Duration DEADLINE = Duration.ofMinutes(3);
     private static final int WRITES_PER_SECOND = 5;

@@ -13,6 +13,7 @@ import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdBinary;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -93,6 +94,7 @@ class KeepIT {
         }
     }
 
+    @Core
     @Test
     void recordsChangesAndStoresTheLastWhenItIsStopped(@EtcdBinary EtcdProcess etcd) throws IOException {
         Path metrics = directory.resolve("keep.prom");

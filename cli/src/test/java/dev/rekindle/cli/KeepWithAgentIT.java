@@ -10,6 +10,7 @@ import dev.rekindle.backup.recorder.LogStatus;
 import dev.rekindle.backup.retention.RetentionPolicy;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.RunningCommand;
+import dev.rekindle.testing.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code keep} on a host with a real etcd. The test writes the agent's plan. */
+@Slow
 class KeepWithAgentIT {
     private static final KeepPlan.RunOptions OPTIONS =
             new KeepPlan.RunOptions(BackupOptions.Comparison.SKIP, Duration.ofMinutes(5));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.SnapshotShape;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,6 +46,7 @@ class LauncherIT {
         assertThat(result.err()).startsWith("error: " + text + ": ");
     }
 
+    @Slow
     @Test
     void printsOnlyResult() {
         Path snapshot = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6).file();

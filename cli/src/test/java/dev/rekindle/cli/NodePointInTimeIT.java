@@ -11,7 +11,9 @@ import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.recovery.controlplane.LocalEtcd;
 import dev.rekindle.recovery.controlplane.NodeRoot;
 import dev.rekindle.recovery.drill.DrillRecorder;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.RunningCommand;
+import dev.rekindle.testing.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code rekindle node restore --at} on hosts with a real etcd. */
+@Slow
 class NodePointInTimeIT {
     @TempDir
     Path directory;
@@ -51,6 +54,7 @@ class NodePointInTimeIT {
         }
     }
 
+    @Core
     @Test
     void findsThePointAmongTheLogsOfSeveralNodes() throws Exception {
         try (EtcdHosts hosts = EtcdHosts.start(directory, 1)) {

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rekindle.cli.EtcdHosts.Host;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.RunningCommand;
+import dev.rekindle.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,12 +21,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code rekindle node} on hosts with a real etcd and no Kubernetes. */
+@Slow
 class NodeRestoreIT {
     private static final Pattern JOIN = Pattern.compile("rekindle node restore --join (\\S+)\n");
 
     @TempDir
     Path directory;
 
+    @Core
     @Test
     void restoresTwiceAndUndoesBoth() throws IOException {
         try (EtcdHosts hosts = backedUp(1)) {
@@ -53,6 +57,7 @@ class NodeRestoreIT {
         }
     }
 
+    @Core
     @Test
     void stopsNothingWithoutConsentOrWithADamagedBackup() throws IOException {
         try (EtcdHosts hosts = backedUp(1)) {
@@ -86,6 +91,7 @@ class NodeRestoreIT {
         }
     }
 
+    @Core
     @Test
     void asksWhichBackupIfTheEmptyEtcdWasBackedUpToo() throws IOException {
         try (EtcdHosts hosts = backedUp(1)) {
@@ -109,6 +115,7 @@ class NodeRestoreIT {
         }
     }
 
+    @Core
     @Test
     void rollsBackThreeMembersWithOneCommandOnEach() throws IOException {
         try (EtcdHosts hosts = backedUp(3)) {
@@ -154,6 +161,7 @@ class NodeRestoreIT {
         }
     }
 
+    @Core
     @Test
     void refusesWhileAQuorumServesAndRejoins() throws IOException {
         try (EtcdHosts hosts = backedUp(3)) {
@@ -194,6 +202,7 @@ class NodeRestoreIT {
         }
     }
 
+    @Core
     @Test
     void savesASurvivorAndGoesOnAlone() throws IOException {
         try (EtcdHosts hosts = backedUp(3)) {

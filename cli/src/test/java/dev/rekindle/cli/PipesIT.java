@@ -3,6 +3,7 @@ package dev.rekindle.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.testing.Command;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.LoopbackPort;
@@ -43,6 +44,7 @@ class PipesIT {
         etcd.close();
     }
 
+    @Core
     @Test
     void savesToStdoutAndRestoresFromStdin() throws IOException {
         var snapshot = new ByteArrayOutputStream();
@@ -80,6 +82,7 @@ class PipesIT {
                 .contains("both the snapshot and the password");
     }
 
+    @Core
     @Test
     void failsIfReaderLeaves() throws IOException {
         Pipe pipe = Pipe.open();

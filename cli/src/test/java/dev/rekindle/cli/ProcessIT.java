@@ -9,6 +9,7 @@ import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.RunningCommand;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.StubScript;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests closed pipes, signals and full devices with a real process. */
+@Slow
 class ProcessIT {
     /** 128 + SIGTERM. */
     private static final int TERMINATED = 143;

@@ -14,6 +14,7 @@ import dev.rekindle.recovery.partial.keys.KeyTarget;
 import dev.rekindle.recovery.partial.keys.LiveEtcd;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.testing.Bytes;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdApi;
 import dev.rekindle.testing.EtcdKeyValue;
 import dev.rekindle.testing.EtcdProcess;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource(EtcdVersion.class)
 @SuppressWarnings("NullAway.Init") // JUnit sets the static fields before each version.
+@Core
 class RecoverKeysIT {
     private static final Duration HOUR = Duration.ofHours(1);
 

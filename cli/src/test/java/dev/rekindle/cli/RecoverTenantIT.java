@@ -10,6 +10,7 @@ import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.RunningCommand;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.TxnOperation;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFault.Direction;
@@ -113,6 +114,7 @@ class RecoverTenantIT {
         assertThat(contents()).isEqualTo(saved);
     }
 
+    @Slow
     @Test
     void continuesAfterKills() {
         Sample.oneIn(10).of(IntStream.range(0, 20).boxed().toList()).forEach(this::killAndContinue);

@@ -3,6 +3,7 @@ package dev.rekindle.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that what could not be checked is not called damaged or missing, and is not skipped. */
+@Core
 class UncheckedBackupsIT {
     private static EtcdProcess etcd;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Which changes to the installed policies count as defects. */
 @ApiServer
+@Slow
 class AdmissionPoliciesIT {
     private static final String POLICY = "validatingadmissionpolicy";
     private static final String ACCESS = "restore-access.rekindle.dev";

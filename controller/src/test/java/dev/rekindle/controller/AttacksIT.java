@@ -13,6 +13,7 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -52,6 +53,7 @@ import org.junit.jupiter.api.Test;
  * for addresses, and CanaryIT for secrets.
  */
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
+@Slow
 class AttacksIT {
     private static final PolicyRule EVERYTHING = rule("*", "*", "*");
 

@@ -12,6 +12,7 @@ import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.backup.Verification;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Bytes;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -324,6 +325,7 @@ class BackupControllerIT {
         }
     }
 
+    @Core
     @Test
     void reportsProgress(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);
@@ -471,6 +473,7 @@ class BackupControllerIT {
         assertThat(status.message()).contains("(" + reason + ")", "set deletionPolicy: Retain");
     }
 
+    @Core
     @Test
     void aKeyThatIsTakenByAnotherIsNotTouched(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);

@@ -8,8 +8,10 @@ import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.controller.backup.BackupSettings;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Bytes;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFaultProxy;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -39,6 +41,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests {@code execution: Job} on an API server without nodes. A local process runs what the Job's pod would. */
 @ApiServer
+@Slow
 class BackupJobIT {
     private static final int MEBIBYTE = 1 << 20;
     private static final Duration SOON = Duration.ofMinutes(3);
@@ -106,6 +109,7 @@ class BackupJobIT {
         assertThat(jobs()).hasSize(1);
     }
 
+    @Core
     @Test
     void podThatNeverStartsFailsAttempt(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         site.backup("large", site.destination(bucket), etcd.clientUrl(), "execution: Job", "maxAttempts: 2");
@@ -185,6 +189,7 @@ class BackupJobIT {
         }
     }
 
+    @Core
     @Test
     void deletingBackupDeletesJob(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         site.backup("large", site.destination(bucket), etcd.clientUrl(), "execution: Job");

@@ -11,6 +11,7 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Bytes;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
 import dev.rekindle.testing.fault.RequestMatch;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /** Kills the controller during a backup. The next one completes it with one object and one manifest. */
 @ApiServer
+@Slow
 class BackupKillIT {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final Set<String> WITHOUT_AN_END = Set.of("Interrupted", "CutOff");

@@ -12,6 +12,7 @@ import dev.rekindle.controller.metrics.Metric;
 import dev.rekindle.controller.metrics.Scrape;
 import dev.rekindle.controller.volume.SimulatedVolumeServer;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.gcs.FakeGcs;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The whole controller records a real etcd. */
 @ApiServer
+@Core
 class ContinuousIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);

@@ -15,6 +15,7 @@ import dev.rekindle.backup.manifest.SigningKeys;
 import dev.rekindle.controller.backup.BackupReconciler;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Bytes;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.fault.TcpFault;
@@ -100,6 +101,7 @@ class CopyControllerIT {
         site.close();
     }
 
+    @Core
     @Test
     void theSecondStoreHasTheSameBytesAndAManifestOfItsOwn() {
         String to = site.destination(second);
@@ -243,6 +245,7 @@ class CopyControllerIT {
                         Serialization.asJson(Map.of("status", Serialization.unmarshal(status, JsonNode.class))));
     }
 
+    @Core
     @Test
     void deletionEndsACopyThatIsBeingMadeAndLeavesNothingOfIt() {
         try (EtcdProcess large = EtcdProcess.of(EtcdVersion.V3_6).start();
@@ -296,6 +299,7 @@ class CopyControllerIT {
     }
 
     /** As a copy leaves it that is cut off between its signature and its manifest, while another removes the object. */
+    @Core
     @Test
     void ignoresOrphanedSignature() {
         SigningKeys signing = SigningKeys.generate();

@@ -10,6 +10,7 @@ import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus.Finding;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus.Verdict;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.fault.FaultServer;
@@ -77,6 +78,7 @@ class DestinationControllerIT {
                 () -> bucket.server().requests().keys(bucket.name()).isEmpty());
     }
 
+    @Core
     @Test
     void reportsAndAvoidsUnsupportedFeatures(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (FaultServer service = S3Profile.BACKBLAZE.start();

@@ -18,6 +18,7 @@ import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.fault.Fault;
@@ -95,6 +96,7 @@ class DiscoveryIT {
         site.close();
     }
 
+    @Core
     @Test
     void recreatesBackupAndVerifiesOnRequest(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);
@@ -174,6 +176,7 @@ class DiscoveryIT {
         assertThat(keys(bucket)).isEmpty();
     }
 
+    @Core
     @Test
     void reportsDeniedManifestAsUnreadAndNotAsChanged(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (FaultServer faults = FaultServer.inFrontOf(bucket.server().access().endpoint())) {
@@ -416,6 +419,7 @@ class DiscoveryIT {
         });
     }
 
+    @Core
     @Test
     void skipsInvalidBackupAndContinues(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) throws Exception {
         String destination = site.destination(bucket);
@@ -488,6 +492,7 @@ class DiscoveryIT {
         assertThat(names()).containsExactly("a-second");
     }
 
+    @Core
     @Test
     void reportsObjectThatDiffersFromManifest(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);

@@ -16,6 +16,7 @@ import dev.rekindle.controller.restore.steps.InstalledApi;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.ExpectedKeyspace;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * store.
  */
 @ApiServer
+@Slow
 class EncryptedRestoreIT {
     private static final PrivateKeys OPERATOR = PrivateKeys.generate();
     private static final PrivateKeys ESCROW = PrivateKeys.generate();

@@ -7,6 +7,7 @@ import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.controller.SimulatedStatefulSet.Owner;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
@@ -93,6 +94,7 @@ class FinalBackupIT {
     }
 
     /** That operator's finalizer marks its clusters. It deletes their volumes as soon as the deletion is requested. */
+    @Core
     @Test
     void deniesDeletionOfEtcdMembersUntilRecentBackupExists(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String namespace = installation.namespace();
@@ -148,6 +150,7 @@ class FinalBackupIT {
         }
     }
 
+    @Core
     @Test
     void failedBackupBlocksDeletionUntilAnnotationIsRemoved() {
         asking("held", installation.namespace(), "Not_A_Name");
@@ -165,6 +168,7 @@ class FinalBackupIT {
     }
 
     /** Attempts go on for half an hour. */
+    @Core
     @Test
     void reportsCauseWhileRetrying(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         asking("bare", installation.namespace(), installation.store(bucket));

@@ -7,6 +7,7 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.testing.Bytes;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each restore in place leaves the old data on the volume. When that is full, the next one ends before it touches the etcd that runs. */
 @ApiServer
+@Slow
 class FullVolumeIT {
     /** An etcd of 50 MB and the one that is restored beside it fit; each reserves 64 to 128 MB for its write-ahead log. */
     private static final long VOLUME = 350_000_000;

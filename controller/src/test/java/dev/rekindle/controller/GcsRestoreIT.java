@@ -11,6 +11,7 @@ import dev.rekindle.controller.restore.steps.InstalledApi;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.ExpectedKeyspace;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.TestCa;
 import dev.rekindle.testing.TestCa.Validity;
 import dev.rekindle.testing.gcs.FakeGcs;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Backs up to Google Cloud Storage and restores from a ticket, which has a signed URL and the CA but no account key.
  */
 @ApiServer
+@Slow
 class GcsRestoreIT {
     private static final String BUCKET = "acme-etcd-backups";
 

@@ -11,6 +11,7 @@ import dev.rekindle.controller.restore.steps.InstalledApi;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** A controller after a downgrade: definitions and objects have enum values that only a later release knows. */
 @ApiServer
+@Slow
 class LaterReleaseIT {
     private static final String API = "rekindle.dev/v1alpha1";
     private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.testing.ExpectedKeyspace;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Every resource of Rekindle is lost, and its definitions too; the store is still there, and the newest backup comes back with two commands. */
 @ApiServer
+@Slow
 class LossOfEverythingIT {
     /** Other classes use the same API server. */
     @AfterEach

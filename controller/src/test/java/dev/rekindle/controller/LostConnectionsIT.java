@@ -7,6 +7,7 @@ import dev.rekindle.controller.kube.ApiClients;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.fault.TcpFaultProxy;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** The controller keeps working after it loses its connections to the API server, including watches. */
 @ApiServer
+@Slow
 class LostConnectionsIT {
     private static final ApiClients.ClientTimeouts IMPATIENCE =
             new ApiClients.ClientTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(20));

@@ -7,9 +7,11 @@ import dev.rekindle.api.backup.BackupAttempt;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.controller.SimulatedStatefulSet.Owner;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -29,12 +31,14 @@ import org.junit.jupiter.api.Test;
 
 /** Runs commands from the backup and restore guides, and from status messages, as users paste them. */
 @ApiServer
+@Slow
 class ManualIT {
     private static final Path PAGES = Path.of("..", "docs", "how-to");
     private static final Pattern WAIT = Pattern.compile("(?s)kubectl [^\\n]* wait .*?--timeout=0");
     private static final Pattern ENABLE_COMMAND = Pattern.compile("kubectl apply -n \\S+ -k config/namespace");
     private static final String SOURCE = "{statefulSet: {name: etcd}}";
 
+    @Core
     @Test
     void messageContainsCommandThatEnablesNamespace(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {

@@ -10,6 +10,7 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks {@code /metrics} and Events of a controller that runs all workflows. */
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
+@Slow
 class MetricsIT {
     private static final Duration SOON = Duration.ofMinutes(2);
 

@@ -40,6 +40,7 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -165,6 +166,7 @@ class NodeAgentIT {
         assertThat(files.directory()).isDirectoryNotContaining("glob:**/backup-*");
     }
 
+    @Core
     @Test
     void passesRequestsOnAndReportsFailures() throws IOException {
         request("now", "{}");
@@ -290,6 +292,7 @@ class NodeAgentIT {
         assertThat(file("backup-20260101T020000Z.db")).exists();
     }
 
+    @Core
     @Test
     void reportsAndCopiesRecordedChanges(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) throws IOException {
         patchSchedule("{continuous: {window: 3h}, template: {copies: [" + destination(bucket, PrivateKeys.generate())

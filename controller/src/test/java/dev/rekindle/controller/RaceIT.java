@@ -7,6 +7,7 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.RunningApiServer;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.Test;
  * container, or is deleted before a kubelet could start its etcd.
  */
 @ApiServer(servers = 2)
+@Slow
 class RaceIT {
     private static final int PODS = 200;
     private static final int FEW_PODS = 20;

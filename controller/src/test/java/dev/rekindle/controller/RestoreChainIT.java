@@ -10,6 +10,7 @@ import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.testing.ExpectedKeyspace;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.Workload;
 import dev.rekindle.testing.Workload.Compactions;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An etcd is backed up and restored, and then the restored one, with default settings and real data all the way. */
 @ApiServer
+@Slow
 class RestoreChainIT {
     private static final String BACKUP = "{backup: {name: %s}}";
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.controller.metrics.Scrape;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which changes trigger the reconciliation of a schedule. */
 @ApiServer
+@Slow
 class ScheduleTriggersIT {
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);

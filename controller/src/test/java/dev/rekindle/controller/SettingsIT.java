@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.Core;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,7 @@ class SettingsIT {
                 .containsOnlyKeys("REKINDLE_NAMESPACE", "REKINDLE_IMAGE", "REKINDLE_DENIED_NETWORKS");
     }
 
+    @Core
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             REKINDLE_CONCURRENT_BACKUPS | 0            | REKINDLE_CONCURRENT_BACKUPS must be a number from 1 to 64, not '0'

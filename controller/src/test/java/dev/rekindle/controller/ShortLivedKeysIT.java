@@ -11,6 +11,7 @@ import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SnapshotStream;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A restore from a destination whose credentials last 15 minutes. MinIO issues them and enforces their end. */
 @ApiServer
+@Slow
 class ShortLivedKeysIT {
     private static final int RANGE = 1024;
 

@@ -16,6 +16,7 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Test;
 
 /** Teams share one controller, which runs with the rights that it is shipped with. */
 @ApiServer
+@Slow
 class TenantsIT {
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final String SET = "{statefulSet: {name: etcd}}";

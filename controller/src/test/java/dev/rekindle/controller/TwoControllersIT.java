@@ -13,6 +13,7 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 
 /** There is no leader election, so two controllers at once must do the work of one. */
 @ApiServer
+@Slow
 class TwoControllersIT {
     private static final Duration SOON = Duration.ofMinutes(2);
 

@@ -9,7 +9,9 @@ import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.restore.UndoReport;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Undoes restores and deletes their archives, with the real init container, real data and a real etcd. */
 @ApiServer
+@Slow
 class UndoIT {
     private static final String KEY = "written after the backup";
 
@@ -59,6 +62,7 @@ class UndoIT {
         installation.close();
     }
 
+    @Core
     @Test
     void undoesCompletedRestoreAndDeletesWhatThatSetAside() throws IOException {
         EtcdRestoreStatus restored = restore("back");

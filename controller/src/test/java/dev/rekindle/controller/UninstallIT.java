@@ -8,6 +8,7 @@ import dev.rekindle.controller.SimulatedStatefulSet.Owner;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
  * Deletes all resources with the documented command while the controller runs. No finalizer has to be removed manually.
  */
 @ApiServer
+@Slow
 class UninstallIT {
     private static final Path PAGE = Path.of("..", "docs", "how-to", "upgrade.md");
     private static final String SOURCE = "{statefulSet: {name: etcd}}";

@@ -10,9 +10,11 @@ import dev.rekindle.controller.restore.steps.InstalledApi;
 import dev.rekindle.controller.volume.SimulatedVolumeServer;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.ClusterPlan;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.ExpectedKeyspace;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests backup, restore and deletion with a volume destination. */
 @ApiServer
+@Slow
 class VolumeRestoreIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 
@@ -87,6 +90,7 @@ class VolumeRestoreIT {
         keeper.stop();
     }
 
+    @Core
     @Test
     void aPodRestoresFromAVolumeThatItDoesNotMount() throws IOException {
         serve();

@@ -8,7 +8,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.LoopbackPort;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.StubScript;
 import dev.rekindle.testing.TestCa;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -48,6 +50,7 @@ class ConnectionIT {
         plugin = PluginFixture.installed(api, namespace);
     }
 
+    @Core
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             status --context typo            | 40 | has no context 'typo'
@@ -66,6 +69,7 @@ class ConnectionIT {
         assertFails(plugin.run(command.split(" ")), exit, message);
     }
 
+    @Core
     @Test
     void printsErrorsAsJson() {
         assertThat(plugin.runAs(api.user("nobody"), "list", "-o", "json")
@@ -75,6 +79,7 @@ class ConnectionIT {
                 .isEqualTo("Forbidden");
     }
 
+    @Core
     @Test
     void neverSubstitutesMissingConfiguration() {
         assertFails(
@@ -141,6 +146,7 @@ class ConnectionIT {
         }
     }
 
+    @Core
     @Test
     void verifiesTheServerUnlessTheKubeconfigOptsOut() {
         String stranger = TestCa.create("stranger").write(directory).toString();
@@ -209,6 +215,7 @@ class ConnectionIT {
                 .orFail();
     }
 
+    @Core
     @Test
     void logsInWithTokensAndRenewsOnlyExpiredOnes() throws IOException {
         String token = plugin.kubectl("create", "token", "rekindle-controller", "-n", Cluster.SYSTEM_NAMESPACE)
@@ -226,6 +233,7 @@ class ConnectionIT {
         assertThat(Files.readAllLines(directory.resolve("login.calls"))).hasSizeGreaterThan(2);
     }
 
+    @Slow
     @Test
     void logsInWithCertificateOfProgram() throws IOException {
         logIn(new ObjectMapper()
@@ -239,6 +247,7 @@ class ConnectionIT {
                 .orFail();
     }
 
+    @Core
     @Test
     void reportsFailedLoginProgram() {
         assertFails(run(config -> user(config).putObject("exec").put("command", "false")), 10, "exited with 1");

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.api.policy.EtcdBackupPolicy;
 import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.Core;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests {@code status}, {@code list} and {@code destinations}. */
 @ApiServer
+@Slow
 class QueriesIT {
     private PluginFixture plugin;
     private Reports reports;
@@ -177,6 +180,7 @@ class QueriesIT {
         assertThat(plugin.runAs(restorer, "status").out()).contains("Unknown");
     }
 
+    @Core
     @Test
     void reportsControllerDestinationsAndPolicies() {
         reports.create(
@@ -204,6 +208,7 @@ class QueriesIT {
         }
     }
 
+    @Core
     @Test
     void listsDestinationsForTenants() {
         ApiUser tenant = plugin.tenant("anna", "rekindle-backup-creator");

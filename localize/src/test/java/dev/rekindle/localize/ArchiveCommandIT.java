@@ -2,6 +2,7 @@ package dev.rekindle.localize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.testing.Core;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the roles {@code CheckArchive} and {@code DeleteArchive}, and the sizes that the other roles report. */
 @ExtendWith(SmallSnapshot.Resolver.class)
+@Core
 class ArchiveCommandIT {
     private static final int OLD = 5_000;
     private static final int OLD_WAL = 300;

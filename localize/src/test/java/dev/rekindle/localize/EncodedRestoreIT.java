@@ -17,6 +17,7 @@ import dev.rekindle.localize.request.RestoreRequest;
 import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.restore.CrashScenario;
 import dev.rekindle.localize.restore.Restore;
+import dev.rekindle.testing.Core;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests restores from encoded objects described by a ticket, and the target's state if the object is invalid. */
 @ExtendWith(SmallSnapshot.Resolver.class)
+@Core
 class EncodedRestoreIT {
     private static final String AES = "aes256-gcm-hkdf-1mb";
 

@@ -9,6 +9,7 @@ import dev.rekindle.localize.datadir.OldData;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.restore.CrashScenario;
 import dev.rekindle.testing.RunningCommand;
+import dev.rekindle.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the program as a pod does: as a separate process with options, a ticket directory and etcd's command. */
 @ExtendWith(SmallSnapshot.Resolver.class)
+@Slow
 class RestoreLocalizeIT {
     @TempDir
     private Path directory;

@@ -7,6 +7,7 @@ import dev.rekindle.common.json.JsonObject;
 import dev.rekindle.common.json.JsonReader;
 import dev.rekindle.localize.decode.ReferenceEncoder;
 import dev.rekindle.localize.source.HttpLimits;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.RunningCommand;
 import java.io.ByteArrayOutputStream;
@@ -131,6 +132,7 @@ class SnapshotTrialIT {
     }
 
     /** Without a manifest, only the object's length is known. */
+    @Core
     @Test
     void readsAllOfUnknownSnapshot() throws Exception {
         Files.delete(ticket.resolve("revision"));

@@ -9,6 +9,7 @@ import dev.rekindle.common.ticket.TicketFile;
 import dev.rekindle.localize.decode.ReferenceEncoder;
 import dev.rekindle.localize.disk.DiskLock;
 import dev.rekindle.localize.disk.PosixDisk;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.MemberPlan;
 import java.io.ByteArrayOutputStream;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code --role=Stage}, and that a restore gives the same result whatever it finds staged. */
 @ExtendWith(SmallSnapshot.Resolver.class)
+@Core
 class StagedRestoreIT {
     private static final String HASH = "$2a$04$abcdefghijklmnopqrstuuUPO2FeC5J5MFtuQt0HJoNsN7Vs8OLxq";
 

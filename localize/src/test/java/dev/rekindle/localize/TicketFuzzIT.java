@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.rekindle.localize.failure.UsageException;
+import dev.rekindle.testing.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * separated by NUL, each {@code name=content}. A normal test run replays the seeds in {@code src/test/resources}; with {@code JAZZER_FUZZ=1} in
  * the environment Jazzer makes up new ones.
  */
+@Slow
 class TicketFuzzIT {
     /** Shorter than this, a secret may stand in a message by chance. */
     private static final int TELLING = 12;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.TestCa;
 import dev.rekindle.testing.TestCa.PemPair;
 import dev.rekindle.testing.TestCa.Validity;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests keyless identities. The real SDKs get 15-minute credentials from {@link IdentityServices}, store an object and
  * issue a ticket. Each case runs in a loopback-only network namespace, so a wrong default reaches nothing.
  */
+@Slow
 class IdentityIT {
     private static final String SERVICES = "http://" + IdentityServices.ADDRESS;
     private static final String S3 = "s3://backups/?machine-credentials=sent";

@@ -35,6 +35,7 @@ import dev.rekindle.objectstore.PageToken;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.file.FileStoreOptions;
+import dev.rekindle.testing.Core;
 import java.io.IOException;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.file.Files;
@@ -54,6 +55,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Core
 class CatalogueReaderIT {
     private static final Instant MONDAY = Instant.parse("2026-11-16T02:00:00Z");
     private static final Instant TUESDAY = Instant.parse("2026-11-17T02:00:00Z");

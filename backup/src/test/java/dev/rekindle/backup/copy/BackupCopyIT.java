@@ -27,6 +27,7 @@ import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.file.FileStore;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.SnapshotShape;
 import java.io.IOException;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Core
 class BackupCopyIT {
     private static final Instant TIME = Instant.parse("2026-11-16T02:00:00Z");
     private static final BackupKeys TARGET = BackupKeys.of(new ObjectPrefix("copies/"), "ns", "main", "daily", TIME);

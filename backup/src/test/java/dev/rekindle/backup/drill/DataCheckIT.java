@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.EtcdConnection;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdBinary;
 import dev.rekindle.testing.EtcdProcess;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
+@Core
 class DataCheckIT {
     @Test
     void failsIfAPrefixHasTooFewKeys(@EtcdBinary EtcdProcess etcd) throws IOException {

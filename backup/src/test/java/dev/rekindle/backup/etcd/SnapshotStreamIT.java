@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.fault.TcpFault;
@@ -72,6 +73,7 @@ class SnapshotStreamIT {
                 "empty message after 4096 of 8192 bytes");
     }
 
+    @Core
     @Test
     void failsWhenTheMessagesContradictEachOther() throws Exception {
         assertFailure(

@@ -9,6 +9,7 @@ import dev.rekindle.backup.log.Segment;
 import dev.rekindle.backup.log.SegmentHeader.LeaseTime;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Bytes;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdBinary;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -43,6 +44,7 @@ class RecordedRowsIT {
     @TempDir
     Path directory;
 
+    @Core
     @ParameterizedTest
     @EnumSource
     void recordsRowsLiveAndCatchingUp(EtcdVersion version) throws IOException {

@@ -15,6 +15,7 @@ import dev.rekindle.backup.log.Segment;
 import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.testing.ClusterPlan;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdBinary;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdProcess;
@@ -133,6 +134,7 @@ class RecorderFaultsIT {
         }
     }
 
+    @Core
     @Test
     void fencesASecondRecorder(@EtcdBinary EtcdProcess etcd) throws IOException {
         try (var second = new RecordedEtcd(directory, etcd.clientUrl());
@@ -163,12 +165,15 @@ class RecorderFaultsIT {
         }
     }
 
+    @Core
     @Test
     void storesASegmentThatTheStoreRefusedAtFirst(@EtcdBinary EtcdProcess etcd) throws IOException {
         try (var recorded = new RecordedEtcd(directory, etcd.clientUrl())) {
             recorded.start();
             // After the pin, only a segment can meet the failure.
-            Path pins = directory.resolve("store").resolve(BackupKeys.pinsOf(ObjectPrefix.ROOT).value());
+            Path pins = directory
+                    .resolve("store")
+                    .resolve(BackupKeys.pinsOf(ObjectPrefix.ROOT).value());
             recorded.await("the pin of the base", _ -> Files.exists(pins));
             recorded.storeDown = true;
             long refused = etcd.api().put("k", "v");
@@ -177,7 +182,9 @@ class RecorderFaultsIT {
             recorded.storeDown = false;
             long later = etcd.api().put("k", "w");
             Instant now = Instant.now();
-            recorded.await("the later change", status -> status.safeUntil().filter(now::isBefore).isPresent());
+            recorded.await(
+                    "the later change",
+                    status -> status.safeUntil().filter(now::isBefore).isPresent());
             recorded.stop();
 
             assertThat(recorded.segments())
@@ -187,6 +194,7 @@ class RecorderFaultsIT {
         }
     }
 
+    @Core
     @Test
     void waitsForTheStoreUntilItsQueueIsFull(@EtcdBinary EtcdProcess etcd) throws IOException {
         try (var recorded = new RecordedEtcd(directory, etcd.clientUrl())) {
@@ -214,6 +222,7 @@ class RecorderFaultsIT {
         }
     }
 
+    @Core
     @Test
     void shortensTheWindowAndThenStopsAtTheReserve(@EtcdBinary EtcdProcess etcd) throws IOException {
         try (var recorded = new RecordedEtcd(directory, etcd.clientUrl())) {
@@ -233,6 +242,7 @@ class RecorderFaultsIT {
         }
     }
 
+    @Core
     @Test
     void pausesOrStartsATimelineWhenTheClockStepsBack(@EtcdBinary EtcdProcess etcd) throws IOException {
         try (var recorded = new RecordedEtcd(directory, etcd.clientUrl())) {
@@ -251,6 +261,7 @@ class RecorderFaultsIT {
         }
     }
 
+    @Core
     @Test
     void logsInAgainAndReportsALimitedRole() throws IOException {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6)

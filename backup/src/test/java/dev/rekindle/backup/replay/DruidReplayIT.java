@@ -17,6 +17,7 @@ import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.snapshot.KeyValue;
 import dev.rekindle.testing.Bytes;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdApi;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -59,6 +60,7 @@ class DruidReplayIT {
         source = new LoggedEtcd(ETCD, directory);
     }
 
+    @Core
     @Test
     void appliesIncrementsThatOverlapEachOtherAndTheBase() throws IOException {
         long first = api.put("/a", "1");

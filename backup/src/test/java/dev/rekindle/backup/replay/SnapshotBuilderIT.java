@@ -15,6 +15,7 @@ import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Bytes;
 import dev.rekindle.testing.ClusterPlan;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdApi;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdKeyValue;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Execution(ExecutionMode.SAME_THREAD)
+@Core
 class SnapshotBuilderIT {
     @AutoClose
     private static final EtcdProcess ETCD = EtcdProcess.of(EtcdVersion.V3_6).start();

@@ -22,6 +22,7 @@ import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.file.FileStore;
+import dev.rekindle.testing.Core;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Core
 class PruneIT {
     private static final RetentionPolicy NEWEST =
             RetentionPolicy.EVERYTHING.with(Keep.last(1)).with(new Guards(1, Duration.ZERO, Duration.ofMinutes(5), 10));

@@ -3,6 +3,7 @@ package dev.rekindle.snapshot.packed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Lzw;
 import dev.rekindle.testing.SnapshotShape;
@@ -100,6 +101,7 @@ class UnpackedStreamIT {
         assertRefused(packed.toByteArray(), "more than its meta pages declare");
     }
 
+    @Core
     @ParameterizedTest
     @CsvSource({
         "28b52ffd0458, ZSTD",

@@ -17,6 +17,7 @@ import dev.rekindle.recovery.drill.TemporaryEtcd;
 import dev.rekindle.recovery.drill.UserSnapshotFile;
 import dev.rekindle.recovery.drill.UserSnapshotScenario;
 import dev.rekindle.recovery.drill.Workload;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.SnapshotShape;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs drills against a real etcd. */
+@Core
 class DrillIT {
     private static final DrillCluster.WorkloadSpec WORKLOAD = new DrillCluster.WorkloadSpec(300, 7);
 

@@ -16,6 +16,7 @@ import dev.rekindle.cli.terminal.Streams;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdBinary;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.timetable.Timetable;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Tests the backup loop with an accelerated clock. */
+@Core
 class BackupLoopIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int FASTER = 1000;

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.cli.CommandLineRun;
 import dev.rekindle.cli.KnownSnapshots;
 import dev.rekindle.cli.Rekindle;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdVersion;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests {@code ls}, {@code get}, {@code count}, {@code history} and {@code diff} on a keyspace with a known history.
  */
 @TestInstance(Lifecycle.PER_CLASS)
+@Core
 class BrowseIT {
     private Path directory;
 

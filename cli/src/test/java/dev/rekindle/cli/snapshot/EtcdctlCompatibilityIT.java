@@ -3,6 +3,7 @@ package dev.rekindle.cli.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.cli.CommandLineRun;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdBinary;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -82,6 +83,7 @@ class EtcdctlCompatibilityIT {
         }
     }
 
+    @Core
     @ParameterizedTest
     @CsvSource({
         "ETCDCTL_ENDPOINTS, ftp://h:1, 40, 'error: ETCDCTL_ENDPOINTS: '",

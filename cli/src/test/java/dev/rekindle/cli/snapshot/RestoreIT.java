@@ -7,6 +7,7 @@ import dev.rekindle.cli.CommandLineRun;
 import dev.rekindle.cli.KnownSnapshots;
 import dev.rekindle.cli.LocalFileServer;
 import dev.rekindle.testing.ClusterPlan;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Core
 class RestoreIT {
     @TempDir
     private Path directory = Path.of("");

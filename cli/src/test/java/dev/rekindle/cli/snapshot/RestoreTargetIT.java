@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.cli.CommandLineRun;
 import dev.rekindle.testing.ClusterPlan;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdBuilder;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdProcess;
@@ -44,6 +45,7 @@ class RestoreTargetIT {
         wal = directory.resolve("fast/wal");
     }
 
+    @Core
     @Test
     void replacesMemberWithSeparateWalOnlyTogetherWithIt() throws IOException {
         try (MemberPlan plan = MemberPlan.loopback("m1")) {
@@ -87,6 +89,7 @@ class RestoreTargetIT {
         }
     }
 
+    @Core
     @Test
     void replacesOneOfSeveralMembersOnlyWithInitialCluster() {
         try (ClusterPlan plan = ClusterPlan.loopback(2)) {
@@ -168,6 +171,7 @@ class RestoreTargetIT {
         assertThat(warnings(data)).isEmpty();
     }
 
+    @Core
     @Test
     void findsWalThatOutlivedItsMember() throws IOException {
         restore(data, "--wal-dir=" + data.resolve("log")).orFail();

@@ -19,6 +19,7 @@ import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.recovery.drill.DrillRecorder;
 import dev.rekindle.recovery.lookup.BuildDirectory;
 import dev.rekindle.testing.Command;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdKeyValue;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -49,6 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the encrypted and signed log of a real etcd: a backup, two writes, a quiet second, a mass deletion, another backup. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Core
 class ChangeLogCommandsIT {
     private static final String SECRET = "a-secret-value";
 

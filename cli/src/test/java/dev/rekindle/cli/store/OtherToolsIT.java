@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.cli.ChosenSnapshot;
 import dev.rekindle.cli.CommandLineRun;
 import dev.rekindle.cli.drill.StoreFixture;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Lzw;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests snapshots with the names and compression that other tools use, according to their source code. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Core
 class OtherToolsIT {
     private static final int KEYS = 50;
 

@@ -3,6 +3,7 @@ package dev.rekindle.cli.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.cli.CommandLineRun;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.SnapshotShape;
@@ -30,6 +31,7 @@ class RefusalWarningsIT {
     }
 
     /** etcd 3.4 drops the deletion's row, so the snapshot's last row is older than its revision. */
+    @Core
     @Test
     void restoresBackupWhoseLastWriteWasCompactedAway() throws IOException {
         String store = Files.createDirectory(directory.resolve("store")).toUri().toString();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.cli.CommandLineRun;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.fault.ConnectionEnd;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Backups and restores over each S3 service, with no option but the endpoint. Each test makes one row of the table in {@code docs/how-to/stores.md}, and
  * writes it there with {@code -Drekindle.docs=write}.
  */
+@Slow
 class S3ServicesIT {
     private static final Path PAGE = Path.of("..", "docs", "how-to", "stores.md");
     private static final int MEGABYTES = 20;

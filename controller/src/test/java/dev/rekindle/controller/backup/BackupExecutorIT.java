@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.controller.backup.BackupExecutor.Task;
 import dev.rekindle.controller.backup.BackupStatuses.BackupId;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.List;
@@ -55,6 +56,7 @@ class BackupExecutorIT {
         awaitStarted("one", "two", "five", "three", "six", "four");
     }
 
+    @Core
     @Test
     void sharesSlotsBetweenNamespaces() {
         Stream.of("a/1", "a/2", "a/3", "a/4", "b/1", "b/2", "c/1").forEach(name -> submit(name, "healthy"));

@@ -9,6 +9,7 @@ import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Login;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.TestCertificates;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -49,6 +50,7 @@ class PodLoginIT {
         secret("variables", Map.of("ROOT_PASSWORD", PASSWORD));
     }
 
+    @Core
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -75,6 +77,7 @@ class PodLoginIT {
         }
     }
 
+    @Core
     @Test
     void takesCaFromConfigMapAndRootCertificateFromItsChart() throws ProblemException, IOException {
         TestCertificates certificates = TestCertificates.create(Files.createDirectory(work.resolve("issued")));

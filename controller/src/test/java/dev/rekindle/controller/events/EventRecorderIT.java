@@ -9,6 +9,7 @@ import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.controller.kube.InformerCaches;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -91,6 +92,7 @@ class EventRecorderIT {
         }
     }
 
+    @Core
     @Test
     void reportsFullVolumeButNotOldBackupOfNode(KubernetesApi api, TestNamespace namespace) {
         var watches = InformerCaches.create();

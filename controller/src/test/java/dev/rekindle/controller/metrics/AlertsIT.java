@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.rekindle.testing.Command;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.TemporaryDirectory;
 import dev.rekindle.testing.TestCache;
 import java.io.IOException;
@@ -41,6 +42,7 @@ class AlertsIT {
         promtool("check", "rules", "--lint=all", "--lint-fatal", rules().toString());
     }
 
+    @Slow
     @Test
     void alertTestsPass() throws IOException {
         rules();

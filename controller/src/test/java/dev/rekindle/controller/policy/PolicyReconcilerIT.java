@@ -9,6 +9,7 @@ import dev.rekindle.api.policy.EtcdBackupPolicyStatus;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ForeignKind;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -47,6 +48,7 @@ class PolicyReconcilerIT {
         fixture.close();
     }
 
+    @Core
     @Test
     void reportsWhatCannotBeRestoredUntilTheTemplateChanges() {
         fixture.statefulSet("etcd");
@@ -108,6 +110,7 @@ class PolicyReconcilerIT {
                 .satisfies(trouble -> assertThat(trouble.etcd()).endsWith("/Deployment/etcd"));
     }
 
+    @Core
     @Test
     void createsScheduleForDeploymentWithClaim() {
         fixture.site.apply("""
@@ -344,6 +347,7 @@ class PolicyReconcilerIT {
         assertThat(fixture.reconcile(policy).backedUp()).isEqualTo(1);
     }
 
+    @Core
     @Test
     void reportsWhenNothingIsFound() {
         String policy = fixture.policyFor(
@@ -363,6 +367,7 @@ class PolicyReconcilerIT {
                         "the cluster's own etcd runs in static pods (etcd-m1), which policies do not back up; kubectl rekindle status shows");
     }
 
+    @Core
     @Test
     void reportsUnprotectedEtcds() throws Exception {
         String namespace = fixture.site.namespace();
@@ -493,6 +498,7 @@ class PolicyReconcilerIT {
         assertThat(fixture.schedules()).hasSize(1);
     }
 
+    @Core
     @Test
     void keepsOldDestinationUntilNewOneIsUsable() {
         fixture.statefulSet("etcd");

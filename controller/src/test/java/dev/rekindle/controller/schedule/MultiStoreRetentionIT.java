@@ -7,6 +7,7 @@ import dev.rekindle.api.backup.CopyReport;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.schedule.RetentionAction;
 import dev.rekindle.api.schedule.RetentionReport;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -103,6 +104,7 @@ class MultiStoreRetentionIT {
                 .isNull();
     }
 
+    @Core
     @Test
     void keepsTheOnlyCopiedBackupBeyondKeepLast(
             @ObjectStore(StoreServer.MINIO) S3Bucket bucket, @ObjectStore(StoreServer.MINIO) S3Bucket elsewhere) {

@@ -10,6 +10,7 @@ import dev.rekindle.api.schedule.RetentionReport;
 import dev.rekindle.controller.schedule.RetentionDecisions.BackupsInUse;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Retention over real backups of a real etcd in a real store. */
 @ApiServer
+@Slow
 class RetentionPassIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

@@ -9,8 +9,10 @@ import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.schedule.RetentionAction;
 import dev.rekindle.api.schedule.RetentionReport;
 import dev.rekindle.controller.schedule.ScheduledBackup.ScheduleLabels;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests each rule and limit on two months of real objects, including locked ones. */
 @ApiServer
+@Slow
 class RetentionRulesIT {
     private static final Duration SOON = Duration.ofMinutes(2);
 
@@ -96,6 +99,7 @@ class RetentionRulesIT {
     }
 
     /** The schedule continues and reports the pending deletions, which finish when the lock ends. */
+    @Core
     @Test
     void waitsForLockedObjects(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket any) {

@@ -9,6 +9,7 @@ import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.drill.EtcdRestoreDrill;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.controller.ApiFixture;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -63,6 +64,7 @@ class ScheduleReconcilerIT {
         }
     }
 
+    @Core
     @Test
     void createsUpdatesAndDeletesItsDrill() {
         EtcdBackupSchedule schedule = fixture.createWithoutEtcd("drill: {}");
@@ -299,6 +301,7 @@ class ScheduleReconcilerIT {
     }
 
     /** The backup reconciler may update a finished backup without triggering the schedule. */
+    @Core
     @Test
     void requeuesAfterDeletionConflict() {
         fixture.createWithoutEtcd("failedHistoryLimit: 0");

@@ -12,6 +12,7 @@ import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.volume.VolumeServers.VolumeServerAccess;
 import dev.rekindle.objectstore.net.AddressPolicy;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -143,6 +144,7 @@ class VolumeServersIT {
                         "docs/how-to/volumes.md");
     }
 
+    @Core
     @Test
     void reportsPodProblems() {
         refusal(destination);

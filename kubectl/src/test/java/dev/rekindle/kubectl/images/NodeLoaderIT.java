@@ -3,6 +3,7 @@ package dev.rekindle.kubectl.images;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.StubScript;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -21,6 +22,7 @@ class NodeLoaderIT {
     private static final LocalImage IMAGE =
             new LocalImage(new ImageName("cli", "1", ""), Path.of("/a b.tar"), List.of());
 
+    @Core
     @ParameterizedTest
     @CsvSource({
         "n, kind://podman/dev/n, a, kind, load image-archive --name=dev",
@@ -48,6 +50,7 @@ class NodeLoaderIT {
                 .hasMessageStartingWith("--load needs");
     }
 
+    @Core
     @Test
     void refusesMinikubeWithDockerAndNoticesItsSilentFailure(@TempDir Path bin) throws Exception {
         Function<String, List<Node>> running = runtime -> List.of(node("n", "", "minikube.k8s.io/name")

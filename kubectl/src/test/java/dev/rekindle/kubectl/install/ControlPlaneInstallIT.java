@@ -2,6 +2,8 @@ package dev.rekindle.kubectl.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.testing.Core;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** A kubeadm cluster without workers and without a default StorageClass. */
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
+@Slow
 class ControlPlaneInstallIT extends InstallFixture {
     private static final ObjectId KEEP = ObjectId.NODE_DAEMON_SET;
     private static final ObjectId SCHEDULE = ObjectId.NODE_SCHEDULE;
@@ -40,6 +43,7 @@ class ControlPlaneInstallIT extends InstallFixture {
                 "spec: {containers: [{name: etcd, image: etcd}]}");
     }
 
+    @Core
     @Test
     void protectsWithoutStorageClassAndUninstalls() {
         assertThat(install("--protect").orFail().err())

@@ -10,6 +10,7 @@ import dev.rekindle.kubectl.images.TestRegistry;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.LoopbackPort;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.TestCache;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -136,6 +137,7 @@ class InstallCommandIT extends InstallFixture {
         }
     }
 
+    @Slow
     @Test
     void kustomizeGivesFlatNames(@TempDir Path folder) throws IOException {
         for (String base : List.of("default", "control-plane", "console")) {

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.Core;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
+@Slow
 class UninstallCommandIT extends InstallFixture {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final ObjectId CLAIM = ObjectKind.CLAIM.named(SYSTEM, "etcd-backups");
@@ -41,6 +44,7 @@ class UninstallCommandIT extends InstallFixture {
         installProtected();
     }
 
+    @Core
     @Test
     void retainsBackupsBeforeAndAfterControllerStops() {
         ObjectId early = createBackup("early");

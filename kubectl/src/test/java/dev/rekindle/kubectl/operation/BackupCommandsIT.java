@@ -10,6 +10,7 @@ import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -126,6 +127,7 @@ class BackupCommandsIT {
                 .isEmpty();
     }
 
+    @Core
     @Test
     void failureSuggestsTheMissingFlag() {
         var running = fixture.start(CREATOR, "backup sts/etcd --name taken --wait", "");
@@ -155,6 +157,7 @@ class BackupCommandsIT {
                 .doesNotContain("login");
     }
 
+    @Core
     @Test
     void enableAppliesWhatTheManifestsHave() {
         String enable = "enable " + namespace.name();
@@ -182,6 +185,7 @@ class BackupCommandsIT {
         assertFails(fixture.admin("backup etcdcluster/prod --to typo"), 40, "destination 'typo' does not exist");
     }
 
+    @Core
     @Test
     void scheduleChangesOnlyWhatIsNamed() {
         schedule("--cron @daily --keep-daily 14 --keep-last 2 --copy-to far --suspend", Reason.SUSPENDED)
@@ -212,6 +216,7 @@ class BackupCommandsIT {
         assertFails(fixture.run(MANAGER, "schedule sts/other --name etcd"), 40, "already exists");
     }
 
+    @Core
     @Test
     void deleteNeedsConsentAndKnownNames() {
         fixture.completedBackup("old");
@@ -238,6 +243,7 @@ class BackupCommandsIT {
         assertThat(namespace.visible(EtcdBackup.class)).isEmpty();
     }
 
+    @Core
     @Test
     void keepingTheSnapshotOverridesThePolicyDelete() {
         fixture.completedBackup("old");

@@ -9,6 +9,7 @@ import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** The commands for the cluster's own etcd. The test reports in place of the nodes. */
 @ApiServer
+@Core
 class ControlPlaneCommandsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String BACKUPS = ReportedNodes.API + "/etcdbackups/";

@@ -11,6 +11,7 @@ import dev.rekindle.common.keys.RecoveryFile;
 import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.view.Resource;
 import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.ReportedNodes;
@@ -47,6 +48,7 @@ class ControlPlaneScheduleIT {
                 .delete();
     }
 
+    @Core
     @Test
     void changesOnlyWhatIsNamed() {
         JsonNode installed = nodes.get(ReportedNodes.SCHEDULE).get("spec");
@@ -83,6 +85,7 @@ class ControlPlaneScheduleIT {
                 .isFalse();
     }
 
+    @Core
     @Test
     void writesTheKeysFirstAndCompletesAnInterruptedRun(@TempDir Path directory) throws Exception {
         createDestination();
@@ -132,6 +135,7 @@ class ControlPlaneScheduleIT {
         assertFails(fixture.admin(command), 40, "is not the second key");
     }
 
+    @Core
     @Test
     void keepsTheKeysOfWhoeverWasFaster(@TempDir Path directory) {
         createDestination();

@@ -16,6 +16,7 @@ import dev.rekindle.api.restore.ForeignCluster;
 import dev.rekindle.api.restore.PointInTime;
 import dev.rekindle.api.restore.Rollback;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -38,6 +39,7 @@ class RestoreCommandsIT {
         namespace = fixture.namespace;
     }
 
+    @Core
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void reportsTheResultOfADrill(boolean passes) {
@@ -78,6 +80,7 @@ class RestoreCommandsIT {
         assertThat(namespace.visible(EtcdRestore.class)).isEmpty();
     }
 
+    @Core
     @Test
     void restoresTheBackupThatWasShown() {
         fixture.completedBackup("good");
@@ -106,6 +109,7 @@ class RestoreCommandsIT {
         assertThat(namespace.visible(EtcdRestore.class)).isEmpty();
     }
 
+    @Core
     @Test
     void restoresTheEndThatWasShown() {
         String replay = OperationFixture.object("good")
@@ -121,6 +125,7 @@ class RestoreCommandsIT {
                 .contains("good.db at revision 5; users", "not applied yet", "up to revision 7, but not");
     }
 
+    @Core
     @Test
     void translatesTheFlagsOfAReplay() {
         String restore = "restore --into sts/etcd --dry-run=client ";
@@ -139,6 +144,7 @@ class RestoreCommandsIT {
                 "node restore --latest --at 2026-12-26T13:03:00Z");
     }
 
+    @Core
     @Test
     void listsWindowLagAndGaps() {
         fixture.plugin.apply(fixture.admin("schedule sts/etcd --continuous --to offsite --dry-run=client")
@@ -155,6 +161,7 @@ class RestoreCommandsIT {
         }
     }
 
+    @Core
     @Test
     void dryRunShowsEveryObstacle() {
         var running = fixture.start(RESTORER, "restore --dry-run good --into sts/etcd", "");
@@ -201,6 +208,7 @@ class RestoreCommandsIT {
                 .containsExactly("shop", "main", Rollback.NEVER, ForeignCluster.ALLOW, true);
     }
 
+    @Core
     @Test
     void rejectsContradictoryArguments() {
         Map.of(
@@ -225,6 +233,7 @@ class RestoreCommandsIT {
         assertThat(namespace.visible(EtcdRestore.class)).isEmpty();
     }
 
+    @Core
     @Test
     void runningRestoreBlocksDeletionsUntilItIsCancelled() {
         fixture.completedBackup("good");

@@ -3,6 +3,7 @@ package dev.rekindle.kubectl.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.rekindle.testing.Core;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Deletes one object of every built-in kind that the API server stores, brings it back, and prints the table. */
+@Core
 class RecoverEveryKindIT extends RecoverFixture {
     private static final String RULES =
             "[{apiGroups: [none.test], apiVersions: [v1], operations: [CREATE], resources: [nothings]}]";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.TestCache;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -13,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What the command writes or advises must not lead to the deletion of living data. */
+@Core
 class RecoverKeepsDataIT extends RecoverFixture {
     private static final String POLICY = "/spec/persistentVolumeReclaimPolicy";
 

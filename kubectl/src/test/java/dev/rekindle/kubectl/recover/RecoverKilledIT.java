@@ -6,6 +6,7 @@ import dev.rekindle.kubectl.KubectlRekindle;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.RunningCommand;
+import dev.rekindle.testing.Slow;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kills the plugin's process after a write whose answer it has not seen, and runs the command again. */
+@Slow
 class RecoverKilledIT extends RecoverFixture {
     private static final int APPLICATIONS = 4;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.Core;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,7 @@ class RecoverSpecialKindsIT extends RecoverFixture {
         assertThat(text(taken, "/spec/ports/1/nodePort")).isEqualTo("30006");
     }
 
+    @Core
     @Test
     void bindsOnlyVolumesThatAreSafe() {
         String volumes = "/api/v1/persistentvolumes/";
@@ -161,6 +163,7 @@ class RecoverSpecialKindsIT extends RecoverFixture {
         assertThat(recover(0, "sts/db", "--with-dependencies", "--apply").out()).contains("2 created.");
     }
 
+    @Core
     @Test
     void renewsTokensAndFillsOnlyAnEmptyDefaultAccount() {
         patch(account(), "imagePullSecrets: [{name: registry}]");

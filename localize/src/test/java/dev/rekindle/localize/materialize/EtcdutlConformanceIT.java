@@ -23,6 +23,7 @@ import dev.rekindle.testing.Command;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
 import dev.rekindle.testing.MemberPlan;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.TestCache;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores the same snapshot with every etcdutl version and with this module, and expects equivalent files. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class EtcdutlConformanceIT {
     private static final Optional<RevisionBump> NO_BUMP = Optional.empty();
 

@@ -14,6 +14,7 @@ import dev.rekindle.localize.identity.InitialCluster;
 import dev.rekindle.localize.identity.PeerUrl;
 import dev.rekindle.localize.proto.ProtoMessage;
 import dev.rekindle.testing.BboltCli;
+import dev.rekindle.testing.Core;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a restore clears the source cluster's alarms and downgrade, and reports that. */
+@Core
 class OldStateIT {
     private static final String NO_DOWNGRADE = "{\"target-version\":\"\",\"enabled\":false}";
 

@@ -24,6 +24,7 @@ import dev.rekindle.localize.materialize.SyntheticDatabase.Freelist;
 import dev.rekindle.localize.materialize.SyntheticDatabase.Inline;
 import dev.rekindle.localize.materialize.SyntheticDatabase.Metas;
 import dev.rekindle.testing.BboltCli;
+import dev.rekindle.testing.Core;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -54,6 +55,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The edit against database files of every shape; each result is read back, and {@code bbolt check} must find nothing. */
+@Core
 class RestoredDatabaseIT {
     private static final Optional<RevisionBump> NO_BUMP = Optional.empty();
     private static final Optional<RevisionBump> BUMP = Optional.of(new RevisionBump(1_000_000_000));

@@ -14,6 +14,7 @@ import dev.rekindle.localize.identity.PeerUrl;
 import dev.rekindle.localize.materialize.EtcdSnapshots.EtcdSnapshot;
 import dev.rekindle.testing.BboltCli;
 import dev.rekindle.testing.ClusterPlan;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdApi;
 import dev.rekindle.testing.EtcdApiException;
 import dev.rekindle.testing.EtcdCluster;
@@ -73,6 +74,7 @@ class RestoredMemberBootIT {
                 .flatMap(version -> Stream.of(512, 4096, 65_536).map(pageSize -> Arguments.of(version, pageSize)));
     }
 
+    @Core
     @ParameterizedTest(name = "{0}, {1} members")
     @MethodSource("versionsAndSizes")
     void everyMemberServesOldKeysAndAcceptsWrites(EtcdVersion version, int members) throws Exception {

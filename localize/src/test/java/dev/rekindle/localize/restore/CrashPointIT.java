@@ -9,6 +9,7 @@ import dev.rekindle.localize.SmallSnapshot;
 import dev.rekindle.localize.datadir.CrashHook;
 import dev.rekindle.localize.datadir.CrashPoint;
 import dev.rekindle.localize.request.Progress;
+import dev.rekindle.testing.Core;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ class CrashPointIT {
         private static final long serialVersionUID = 1L;
     }
 
+    @Core
     @ParameterizedTest
     @EnumSource
     void completesAfterKillAtAnyPoint(CrashScenario scenario, SmallSnapshot snapshot) throws Exception {

@@ -9,6 +9,7 @@ import dev.rekindle.localize.SmallSnapshot;
 import dev.rekindle.localize.datadir.CrashHook;
 import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.request.Progress;
+import dev.rekindle.testing.Core;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @ExtendWith(SmallSnapshot.Resolver.class)
 @Timeout(600)
+@Core
 class PowerCutIT {
     private static final PipelineSizes CHUNKS = new PipelineSizes(16 << 10, 3, 32 << 10);
 

@@ -29,6 +29,7 @@ import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.snapshot.EtcdMinor;
 import dev.rekindle.snapshot.TrailerPolicy;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.KvHash;
@@ -57,6 +58,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Black-box tests of a restore's effect on its target. */
 @ExtendWith(SmallSnapshot.Resolver.class)
+@Core
 class RestoreIT {
     @TempDir
     private Path directory;

@@ -19,6 +19,7 @@ import dev.rekindle.snapshot.ScanOptions;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.SnapshotScanner;
 import dev.rekindle.snapshot.TrailerPolicy;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.KvHash;
 import dev.rekindle.testing.MemberPlan;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The HashKV that a restore computes from the stream is that of the restored file, and of the etcd that serves it. */
 @ExtendWith(SmallSnapshot.Resolver.class)
+@Core
 class RestoredHashKvIT {
     private static final Acceptance ANY_DATABASE = new Acceptance(
             Expectations.NONE, TrailerPolicy.IGNORED, Acceptance.EmptyKeyspace.ALLOWED, Optional.empty());

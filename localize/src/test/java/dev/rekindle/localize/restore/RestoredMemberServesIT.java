@@ -13,6 +13,7 @@ import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.request.RestoreRequest;
 import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.source.FileSource;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Real etcd, started from what a restore published. */
 @ExtendWith(SmallSnapshot.Resolver.class)
+@Core
 class RestoredMemberServesIT {
     @TempDir
     private Path directory;

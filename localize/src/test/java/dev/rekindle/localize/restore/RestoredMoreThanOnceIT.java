@@ -10,6 +10,7 @@ import dev.rekindle.localize.request.Ownership;
 import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.request.RestoreRequest;
 import dev.rekindle.localize.request.Target;
+import dev.rekindle.testing.Core;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores and rolls back a member repeatedly. Each rollback must find its own restore's archive among the others. */
 @ExtendWith(SmallSnapshot.Resolver.class)
+@Core
 class RestoredMoreThanOnceIT {
     @TempDir
     private Path directory;

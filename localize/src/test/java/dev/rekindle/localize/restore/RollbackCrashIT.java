@@ -10,6 +10,8 @@ import dev.rekindle.localize.datadir.CrashHook;
 import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.failure.TargetRefusedException;
 import dev.rekindle.localize.request.Progress;
+import dev.rekindle.testing.Core;
+import dev.rekindle.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @ExtendWith(SmallSnapshot.Resolver.class)
 @Timeout(600)
+@Slow
 class RollbackCrashIT {
     private static final PipelineSizes CHUNKS = new PipelineSizes(16 << 10, 3, 32 << 10);
     private static final String ASIDE = "rolled-back-" + CrashScenario.TOKEN;
@@ -62,6 +65,7 @@ class RollbackCrashIT {
         }
     }
 
+    @Core
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "^(ARCHIVE|JOINER).*")
     void recoversOldDataAfterRestoreKilledAtAnyPoint(CrashScenario scenario, SmallSnapshot snapshot) throws Exception {
@@ -138,6 +142,7 @@ class RollbackCrashIT {
         }
     }
 
+    @Core
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "^(ARCHIVE|JOINER).*")
     void staysConsistentAfterPowerCutAndCompletesOnNextRun(CrashScenario scenario, SmallSnapshot snapshot)

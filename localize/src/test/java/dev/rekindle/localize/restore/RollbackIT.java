@@ -14,6 +14,7 @@ import dev.rekindle.localize.request.Ownership;
 import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.request.RestoreRequest;
 import dev.rekindle.localize.request.Target;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Black-box tests of a rollback's effect on its target. */
 @ExtendWith(SmallSnapshot.Resolver.class)
+@Core
 class RollbackIT {
     @TempDir
     private Path directory;

@@ -16,6 +16,7 @@ import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.MemberPlan;
+import dev.rekindle.testing.Slow;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Starts a real etcd after a rollback and expects the old cluster with all its writes. */
 @ExtendWith(SmallSnapshot.Resolver.class)
+@Slow
 class RolledBackMemberServesIT {
     @TempDir
     private Path directory;

@@ -17,6 +17,7 @@ import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.TrailerPolicy;
+import dev.rekindle.testing.Core;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the staging below the command line. */
 @ExtendWith(SmallSnapshot.Resolver.class)
+@Core
 class SnapshotStagingIT {
     @TempDir
     private Path root;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rekindle.common.net.ProxyUrl;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.TestCertificates;
 import java.io.EOFException;
 import java.io.IOException;
@@ -99,6 +100,7 @@ class HttpConnectionsIT {
         }
     }
 
+    @Core
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -169,6 +171,7 @@ class HttpConnectionsIT {
         }
     }
 
+    @Core
     @Test
     void showsTheLoginOnlyToTheProxy() throws Exception {
         Future<String> download = download(source("https").through(proxy()));
@@ -198,6 +201,7 @@ class HttpConnectionsIT {
         }
     }
 
+    @Core
     @ParameterizedTest
     @ValueSource(strings = {"http", "https"})
     void namesTheProxyIfItCannotReachTheStore(String scheme) throws Exception {
@@ -261,6 +265,7 @@ class HttpConnectionsIT {
         }
     }
 
+    @Core
     @Test
     void preloadsAPrivateCaForItsOwnSourceOnly() throws Exception {
         SSLSocketFactory original = HttpsURLConnection.getDefaultSSLSocketFactory();

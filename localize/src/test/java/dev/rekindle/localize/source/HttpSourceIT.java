@@ -10,6 +10,7 @@ import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.source.ObjectServer.InjectedFault;
 import dev.rekindle.localize.source.ObjectServer.Ranges;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -106,6 +107,7 @@ class HttpSourceIT {
         assertThat(mismatch(read(server, SHORT_STALL_LIMITS), content)).isEqualTo(NO_MISMATCH);
     }
 
+    @Core
     @Test
     void rejectsRangeThatWasNotAskedFor() throws Exception {
         server.next(new InjectedFault.ShiftedRange(1), new InjectedFault.None(), new InjectedFault.ShiftedRange(512));
@@ -174,6 +176,7 @@ class HttpSourceIT {
                 .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.SOURCE_FORBIDDEN));
     }
 
+    @Core
     @Test
     void resumesWithRenewedTicket(@TempDir Path ticket) throws Exception {
         Files.writeString(ticket.resolve("url"), server.url().toString());
@@ -188,6 +191,7 @@ class HttpSourceIT {
         assertThat(server.requests()).as("served ranges").hasSize(13).doesNotHaveDuplicates();
     }
 
+    @Core
     @Test
     void ignoresRenewedTicketForAnotherObject() throws Exception {
         HttpSource other = HttpSource.of(server.url().resolve("other.db?signed"), Map.of());
@@ -262,6 +266,7 @@ class HttpSourceIT {
                 .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.SOURCE_CHANGED));
     }
 
+    @Core
     @Test
     void readsFromAServerThatIgnoresRangesAndBreaksConnections() throws Exception {
         server.ranges(Ranges.IGNORED)

@@ -19,6 +19,7 @@ import dev.rekindle.objectstore.StoreProbe.Verdict;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.file.FileStoreOptions.Publication;
+import dev.rekindle.testing.Core;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
+@Core
 class FileStoreIT {
     private static final ObjectKey KEY = new ObjectKey("ns/cluster/one.db");
 

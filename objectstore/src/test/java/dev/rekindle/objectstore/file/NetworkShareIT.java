@@ -10,6 +10,7 @@ import dev.rekindle.objectstore.Upload;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.RunningCommand;
+import dev.rekindle.testing.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a directory on SMB or NFS, both simulated by {@code share.c}. */
+@Slow
 class NetworkShareIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final ObjectKey KEY = new ObjectKey("one.db");

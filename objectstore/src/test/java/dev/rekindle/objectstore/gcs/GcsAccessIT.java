@@ -22,6 +22,7 @@ import dev.rekindle.objectstore.ReadTicket;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.gcs.GcsTickets.DownscopedToken;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.gcs.FakeGcs;
 import dev.rekindle.testing.gcs.FakeGcs.Access;
 import dev.rekindle.testing.gcs.GcsCall;
@@ -158,6 +159,7 @@ class GcsAccessIT {
         }
     }
 
+    @Core
     @Test
     void downscopesTokenToOneObject() throws Exception {
         gcs.put(BUCKET, "a/o'ne.db", random(500));

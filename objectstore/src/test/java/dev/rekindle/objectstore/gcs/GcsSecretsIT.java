@@ -13,6 +13,7 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ReadTicket;
 import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.gcs.FakeGcs;
 import dev.rekindle.testing.gcs.FakeGcs.Access;
 import dev.rekindle.testing.gcs.GcsCall;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that logs and errors contain no secrets, even at the most verbose level. */
+@Slow
 class GcsSecretsIT {
     private static final String ACCOUNT = "backup@rekindle-test.iam.gserviceaccount.com";
 

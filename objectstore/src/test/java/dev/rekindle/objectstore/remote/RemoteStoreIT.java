@@ -16,6 +16,7 @@ import dev.rekindle.objectstore.ReadTicket;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.file.FileStore;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFaultProxy;
 import java.io.IOException;
@@ -156,6 +157,7 @@ class RemoteStoreIT {
         assertNothingIsLeft();
     }
 
+    @Core
     @Test
     void storesNothingIfServerRestartsDuringUpload() throws IOException {
         try (ObjectStore store = served.store();
@@ -200,6 +202,7 @@ class RemoteStoreIT {
     }
 
     /** An open file still uses space after deletion, and on NFS keeps a name. */
+    @Core
     @Test
     void closesFileOfCompletedUpload() throws IOException {
         try (ObjectStore store = served.store()) {
@@ -324,6 +327,7 @@ class RemoteStoreIT {
         assertNothingIsLeft();
     }
 
+    @Core
     @Test
     void timesOutWithoutResponse() {
         try (TcpFaultProxy proxy = TcpFaultProxy.inFrontOf(served.port())
@@ -416,6 +420,7 @@ class RemoteStoreIT {
         }
     }
 
+    @Core
     @Test
     void reportsClockSkew() throws IOException {
         try (ObjectStore store = RemoteStore.open(

@@ -7,6 +7,7 @@ import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.Upload;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
 import dev.rekindle.testing.fault.HttpReply;
@@ -41,6 +42,7 @@ class CompatibilityIT {
         }
     }
 
+    @Core
     @Test
     void conditionProtectsObjectCreatedAfterLastHead() throws IOException {
         try (FaultServer service = S3Profile.R2.start();
@@ -81,6 +83,7 @@ class CompatibilityIT {
         }
     }
 
+    @Core
     @Test
     void strictOptionsDisableFallback() throws IOException {
         for (S3Writing writing : List.of(

@@ -10,6 +10,7 @@ import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.s3.FaultyUpload.Intent;
 import dev.rekindle.testing.Sample;
 import dev.rekindle.testing.Seed;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFault.Action;
 import dev.rekindle.testing.fault.TcpFault.Direction;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Cuts connections at exact bytes. A download resumes, and an upload publishes the whole object or nothing. */
+@Slow
 class S3CutIT {
     private static final ObjectKey KEY = FaultyUpload.KEY;
     private static final int STEP = 32 << 10;

@@ -6,6 +6,7 @@ import dev.rekindle.objectstore.ConcurrentTests;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.s3.FaultyUpload.Intent;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.fault.ConnectionEnd;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
@@ -68,6 +69,7 @@ class S3FaultTableIT {
         }
     }
 
+    @Slow
     @TestFactory
     Stream<DynamicTest> keepsInvariantsUnderEveryFault() {
         return Sample.oneIn(7).of(rows()).stream().map(row -> ConcurrentTests.test(row.toString(), () -> check(row)));

@@ -12,6 +12,7 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.objectstore.StoreProbe.Check;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.LoopbackPort;
 import dev.rekindle.testing.TestCertificates;
 import dev.rekindle.testing.fault.Fault;
@@ -89,6 +90,7 @@ class S3MessagesIT {
                 .contains("set the region to ap-south-2");
     }
 
+    @Core
     @Test
     void reportsClockSkew() throws IOException {
         String date = HttpReply.date(Instant.now().plusSeconds(7_200));
@@ -120,6 +122,7 @@ class S3MessagesIT {
         }
     }
 
+    @Core
     @ParameterizedTest
     @CsvSource({"GLACIER, to an archive", "DEEP_ARCHIVE, to an archive", "GLACIER_IR, unfinished uploads are removed"})
     void warnsOfARuleThatMovesBackupsToAnArchive(String storageClass, String said) throws IOException {
@@ -182,6 +185,7 @@ class S3MessagesIT {
                 .contains("http://store.invalid cannot be resolved");
     }
 
+    @Core
     @Test
     void reportsMissingKeyFile() throws IOException {
         Path missing = directory.resolve("access-key");

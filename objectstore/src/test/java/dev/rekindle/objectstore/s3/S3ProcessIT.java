@@ -10,6 +10,7 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.RunningCommand;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
 import dev.rekindle.testing.fault.RequestMatch;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Tests uploads in processes that are killed or have little memory. */
+@Slow
 class S3ProcessIT {
     private static final ObjectKey KEY = new ObjectKey("ns/one.db");
     private static final int PARTS = 6;

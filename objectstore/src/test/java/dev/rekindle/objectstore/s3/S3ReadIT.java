@@ -9,6 +9,7 @@ import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.fault.ConnectionEnd;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
@@ -98,6 +99,7 @@ class S3ReadIT {
         }
     }
 
+    @Core
     @Test
     void rejectsResponseForAnotherRange() throws IOException {
         Bucket bucket = withObject();

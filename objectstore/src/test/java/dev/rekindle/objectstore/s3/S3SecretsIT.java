@@ -10,6 +10,7 @@ import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ReadTicket;
 import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.TestCertificates;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
@@ -41,6 +42,7 @@ class S3SecretsIT {
     private static final String CUSTOMER_KEY =
             Base64.getEncoder().encodeToString("canary-0123456789-canary-0123456".getBytes(StandardCharsets.US_ASCII));
 
+    @Core
     @Test
     void showsNoSecretAtTheMostVerboseLevel(@TempDir Path directory) throws Exception {
         TestCertificates certificates = TestCertificates.create(directory);

@@ -21,6 +21,7 @@ import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.s3.S3Writing.Checksums;
 import dev.rekindle.objectstore.s3.S3Writing.CreateOnly;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.store.BucketOption;
 import dev.rekindle.testing.store.Minio;
 import dev.rekindle.testing.store.SeaweedFs;
@@ -155,6 +156,7 @@ class S3StoreIT {
         }
     }
 
+    @Core
     @Test
     void rejectsExistingKeyAtMultipartCompletion() throws IOException {
         Bucket bucket = bucket();
@@ -304,6 +306,7 @@ class S3StoreIT {
         }
     }
 
+    @Core
     @Test
     void acceptsBucketWithDefaultRetention() throws IOException {
         S3Options options = bucket(BucketOption.LOCKED_FOR_A_DAY).options();

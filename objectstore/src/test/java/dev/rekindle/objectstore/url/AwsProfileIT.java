@@ -10,6 +10,7 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ReadTicket.PublicCas;
 import dev.rekindle.objectstore.s3.S3Connection;
 import dev.rekindle.objectstore.s3.S3Connection.Addressing;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.fault.LoopbackProxy;
 import dev.rekindle.testing.store.Minio;
 import dev.rekindle.testing.store.RunningS3Server;
@@ -118,6 +119,7 @@ class AwsProfileIT {
     }
 
     /** The proxy refuses every name, so nothing leaves this machine. */
+    @Core
     @Test
     void choosesAmazonsEndpointByTheNamedProfile() throws IOException {
         Map<String, String> environment = environment(PROFILES, Map.of());

@@ -14,6 +14,7 @@ import dev.rekindle.objectstore.s3.S3Credentials;
 import dev.rekindle.objectstore.s3.S3Deadlines;
 import dev.rekindle.objectstore.s3.S3Store;
 import dev.rekindle.objectstore.s3.Secret;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.LoopbackPort;
 import dev.rekindle.testing.fault.LoopbackProxy;
 import java.io.IOException;
@@ -49,6 +50,7 @@ class UnreachableStoreIT {
         }
     }
 
+    @Core
     @ParameterizedTest
     @ValueSource(strings = {"s3", "gs"})
     void namesAProxyThatIsDown(String scheme) throws IOException {
@@ -73,6 +75,7 @@ class UnreachableStoreIT {
     }
 
     /** A port whose queue is full drops connections, as a firewall does. */
+    @Core
     @ParameterizedTest
     @ValueSource(strings = {"s3", "gs"})
     void givesUpSoonIfConnectionsAreDropped(String scheme) throws IOException {

@@ -3,6 +3,7 @@ package dev.rekindle.recovery.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.StubScript;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 class TemporaryEtcdIT {
     @TempDir
     private Path directory = Path.of("");

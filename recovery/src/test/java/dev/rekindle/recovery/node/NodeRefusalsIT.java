@@ -13,6 +13,7 @@ import dev.rekindle.recovery.controlplane.NodeRoot;
 import dev.rekindle.recovery.controlplane.StaticPod;
 import dev.rekindle.recovery.failure.CommandFailedException;
 import dev.rekindle.testing.Bytes;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.LoopbackPort;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks what a node refuses before it changes anything. One real etcd is the cluster that serves without this node. */
+@Core
 class NodeRefusalsIT {
     @TempDir
     private Path directory;
@@ -146,7 +148,8 @@ class NodeRefusalsIT {
     }
 
     private Machine machine(Machine.Kind kind) throws Exception {
-        var target = new Target(root.resolve("/var/lib/etcd"), Optional.empty(), ExistingData.ARCHIVE, new Ownership.Inherited());
+        var target = new Target(
+                root.resolve("/var/lib/etcd"), Optional.empty(), ExistingData.ARCHIVE, new Ownership.Inherited());
         return new Machine(kind, Peer.of(session.etcd()), session.etcd(), target);
     }
 

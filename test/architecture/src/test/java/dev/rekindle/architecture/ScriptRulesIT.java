@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.testing.Command;
+import dev.rekindle.testing.Core;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.FieldSource;
  * Reads every script: it must build the tools that it uses, and check all else before its first long step. A machine with a warm cache and many
  * packages hides both faults, so running the scripts would not find them.
  */
+@Core
 class ScriptRulesIT {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
     private static final String LIBRARY = "hack/lib.sh";

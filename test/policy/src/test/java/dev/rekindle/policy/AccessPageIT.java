@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.policy.AccessProbes.Probe;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * {@code docs/reference/access.md}.
  */
 @ApiServer
+@Slow
 class AccessPageIT {
     private static final Path ROOT = Path.of("..", "..");
     private static final Path PAGE = ROOT.resolve("docs/reference/access.md");

@@ -3,6 +3,7 @@ package dev.rekindle.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** A member of a bootstrapped cluster never bootstraps a new one. */
 @ApiServer
+@Core
 class BootstrapGuardIT {
     private static final String MEMBERS = "bare-0=https://bare-0.bare:2380,bare-1=https://bare-1.bare:2380";
     private static final String STATE = "ETCD_INITIAL_CLUSTER_STATE";

@@ -2,6 +2,7 @@ package dev.rekindle.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of docs/how-to/helm-and-kustomize.md, each test on an empty API server. */
+@Slow
 class ChartInstallIT {
     private static final String KEPT =
             "kubectl -n rekindle-system get crd,pvc,etcdbackupdestinations,namespaces -o jsonpath='{range .items[*]}{.metadata.name} {.metadata.uid} {.metadata.deletionTimestamp}{\"\\n\"}{end}'";

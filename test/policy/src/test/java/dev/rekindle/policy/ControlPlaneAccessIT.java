@@ -3,6 +3,7 @@ package dev.rekindle.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rules that hold even for an administrator. {@link AccessPageIT} tries each role. */
 @ApiServer
+@Slow
 class ControlPlaneAccessIT {
     private static final String NODES = ControlPlaneProbes.NODES;
 

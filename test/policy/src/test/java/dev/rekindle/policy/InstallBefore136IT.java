@@ -3,6 +3,7 @@ package dev.rekindle.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code config/before-1.36} installs on an API server without mutating policies, and the gate works there too. */
 @ApiServer(mutation = ApiServer.Mutation.UNKNOWN)
+@Slow
 class InstallBefore136IT {
     private static final Duration SOON = Duration.ofSeconds(60);
 

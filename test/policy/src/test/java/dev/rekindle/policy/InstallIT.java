@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the objects and permissions that {@code kubectl apply -k config/default} installs. */
 @ApiServer
+@Slow
 class InstallIT {
     private static final String SYSTEM = "rekindle-system";
     private static final String ACCOUNT = "rekindle-controller";

@@ -3,6 +3,7 @@ package dev.rekindle.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the objects and permissions that {@code config/protection} adds. */
 @ApiServer
+@Slow
 class ProtectionInstallIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String API = "rekindle.dev/v1alpha1";

@@ -3,6 +3,7 @@ package dev.rekindle.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** No pod of an etcd under restore starts without the init container of that restore. */
 @ApiServer
+@Core
 class RestoreGateIT {
     private static final SamplePod SHAPE = SamplePod.UPSTREAM_SET;
     private static final Duration SOON = Duration.ofMinutes(1);

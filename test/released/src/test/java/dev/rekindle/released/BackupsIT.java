@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.testing.Bytes;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdKeyValue;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Backups from earlier releases stay restorable. */
+@Core
 class BackupsIT {
     @ParameterizedTest
     @MethodSource("dev.rekindle.released.ReleasedBackup#all")

@@ -9,6 +9,7 @@ import dev.rekindle.localize.RestoreLocalize;
 import dev.rekindle.localize.receipt.Receipt;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.Core;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Uses a data directory that a release restored twice: as {@code first}, and then as {@code second}, which archived the
  * first.
  */
+@Core
 class DataDirectoryIT {
     private static final String SECOND = "second";
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.api.Condition;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.testing.Command;
+import dev.rekindle.testing.Core;
 import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Programs that use {@code bbolt-reader} and {@code api} keep working. */
+@Core
 class LibrariesIT {
     /** The directory with the classes of each program, by its source. Most releases have the same one. */
     private static final Map<String, Path> COMPILED = new HashMap<>();

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.StubScript;
 import dev.rekindle.testing.TestCa;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Uses a node that a release restored twice. The second restore has replaced the data, but could not start etcd. */
+@Core
 class NodeIT {
     /** The recorded members have this address and fixed ports; see {@code make.d/node.sh}. */
     private static final String ADDRESS = "127.0.83.1";

@@ -12,6 +12,7 @@ import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.TestCache;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Applies resources written for a release to an API server with the current CRDs and policies. */
 @ApiServer
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Core
 class ResourcesIT {
     private static final Path CONFIG = Path.of("..", "..", "config");
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -20,10 +20,12 @@ import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.restore.steps.InstalledApi;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.ClusterPlan;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.PreparedSnapshot;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -134,6 +136,7 @@ class DrillRunsIT {
                 .containsExactly(1L, "etcd", null);
     }
 
+    @Core
     @Test
     void marksOnlyDamagedBackupAndPassesOverIt() throws Exception {
         PreparedSnapshot snapshot = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6);
@@ -190,6 +193,7 @@ class DrillRunsIT {
                 .stream();
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("snapshots")
     void passesWithEveryEtcd(PreparedSnapshot snapshot) throws Exception {
@@ -198,6 +202,7 @@ class DrillRunsIT {
         assertThat(run.steps()).as(run.toString()).allMatch(step -> step.result() == DrillResult.PASSED);
     }
 
+    @Core
     @Test
     void checksPointInTimeAndDeletesBuiltSnapshot() throws Exception {
         var replays = new ReplayFixture(fixture, work);

@@ -9,6 +9,7 @@ import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.PreparedSnapshot;
 import dev.rekindle.testing.SnapshotShape;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the choice of the latest backup for an etcd that was restored before. */
 @ApiServer
+@Core
 class LatestAfterRestoreIT {
     private static final PreparedSnapshot SNAPSHOT = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6);
     private static final String LATEST = "latest: {cluster: etcd}";

@@ -9,6 +9,7 @@ import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.api.restore.PreflightReport.Obstacle;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.TestCertificates;
@@ -89,6 +90,7 @@ class LoginIT {
         assertThat(fixture.runPreflight(changed)).isInstanceOf(PreflightResult.Clear.class);
     }
 
+    @Core
     @Test
     void resetUsesSameHashInEveryTicketEvenIfSecretChanges() throws ProblemException {
         backup();
@@ -114,6 +116,7 @@ class LoginIT {
         assertThat(((PreflightResult.Clear) result).report().toString()).doesNotContain(NEW_PASSWORD, "$2a$");
     }
 
+    @Core
     @Test
     void checksPasswordInGzipOfAnotherTool() throws IOException {
         var packed = new ByteArrayOutputStream();
@@ -135,6 +138,7 @@ class LoginIT {
     }
 
     /** A new install of a chart has drawn another password, with which its probe logs in. */
+    @Core
     @Test
     void requiresRootToHaveThePasswordOfThePods() {
         backup();

@@ -15,6 +15,7 @@ import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.PreparedSnapshot;
 import dev.rekindle.testing.SnapshotShape;
@@ -130,6 +131,7 @@ class PreflightIT {
         assertThat(fixture.runPreflight(restore)).isInstanceOf(PreflightResult.Clear.class);
     }
 
+    @Core
     @Test
     void namesMissingClientAndOwnerThatWouldStartClients() throws Exception {
         completeBackup();
@@ -149,6 +151,7 @@ class PreflightIT {
                 .contains("there is no StatefulSet/typo", "set pause: [{\"kind\":\"Cluster\",\"name\":\"shop\"}]");
     }
 
+    @Core
     @Test
     void restoresEtcdMembersInPlaceOnlyWithThePlugin() throws Exception {
         completeBackup();
@@ -181,6 +184,7 @@ class PreflightIT {
                 .allMatch(request -> request.startsWith("GET ") || request.contains("dryRun=All"));
     }
 
+    @Core
     @Test
     void reportsAllObstaclesAtOnce() {
         StoredObjectReport object = fixture.storeSnapshot(
@@ -256,6 +260,7 @@ class PreflightIT {
         });
     }
 
+    @Core
     @Test
     void rejectsLeftoverVolumes() {
         StoredObjectReport object = fixture.storeSnapshot("prod", "nightly", SNAPSHOT, UnaryOperator.identity());
@@ -271,6 +276,7 @@ class PreflightIT {
         });
     }
 
+    @Core
     @Test
     void waitsForRunningBackupAndEarlierRestore() {
         fixture.create(TargetManifests.statefulSet());

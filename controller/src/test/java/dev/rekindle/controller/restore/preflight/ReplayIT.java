@@ -27,9 +27,11 @@ import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.ClusterPlan;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Lzw;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.TestCa;
 import dev.rekindle.testing.TestCa.Validity;
 import dev.rekindle.testing.gcs.FakeGcs;
@@ -129,6 +131,7 @@ class ReplayIT {
         awaitCleanup(restore);
     }
 
+    @Slow
     @Test
     void buildsInGoogleCloudStorage(@TempDir Path files) throws Exception {
         TestCa ca = TestCa.create("ca");
@@ -168,6 +171,7 @@ class ReplayIT {
         }
     }
 
+    @Core
     @Test
     void replaysIncrementsOfDruid() throws Exception {
         byte[] packed = Lzw.pack(Files.readAllBytes(ReplayFixture.SNAPSHOT.file()));
@@ -218,6 +222,7 @@ class ReplayIT {
         assertThat(status.token()).isNull();
     }
 
+    @Core
     @Test
     void deletesJobThatFailsOrIsNotWanted() throws Exception {
         replays.record();
@@ -253,6 +258,7 @@ class ReplayIT {
         assertThat(choose(point("time: '" + soon + "'")).snapshot().revision()).isEqualTo(5);
     }
 
+    @Core
     @Test
     void findsLogOfScheduleAndMentionsItForLatest() throws Exception {
         fixture.backup("base", "etcd", replays.record(), PreflightFixture.BACKUP_TIME);
@@ -278,6 +284,7 @@ class ReplayIT {
         assertThat(latest.warnings()).anyMatch(one -> one.contains("source.pointInTime"));
     }
 
+    @Core
     @Test
     void keepsGuardsOfLatest() throws Exception {
         replays.record();
@@ -309,6 +316,7 @@ class ReplayIT {
         assertRefused(point(""), Reason.ENCRYPTION_KEY_UNAVAILABLE, "privateKeySecret");
     }
 
+    @Core
     @Test
     void refusesOnlyTheNewFieldUnderOlderPolicies() throws ProblemException {
         var policy = fixture.admin()

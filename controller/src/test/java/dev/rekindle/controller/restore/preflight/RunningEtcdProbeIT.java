@@ -20,6 +20,7 @@ import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.PreparedSnapshot;
@@ -116,6 +117,7 @@ class RunningEtcdProbeIT {
         }
     }
 
+    @Core
     @Test
     void assumesUnresponsiveEtcdHasData() {
         try (var etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
@@ -217,6 +219,7 @@ class RunningEtcdProbeIT {
                 manifest.tool());
     }
 
+    @Core
     @Test
     void readsVersionFromMemberIfImageHasNoTag() {
         try (var etcd = EtcdProcess.of(EtcdVersion.V3_4).start()) {

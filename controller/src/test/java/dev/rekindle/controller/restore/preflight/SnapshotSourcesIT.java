@@ -15,6 +15,7 @@ import dev.rekindle.backup.manifest.ControlPlane;
 import dev.rekindle.controller.backup.DiscoveryLabels;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.PreparedSnapshot;
 import dev.rekindle.testing.SnapshotShape;
@@ -208,6 +209,7 @@ class SnapshotSourcesIT {
                 .isEqualTo(Reason.DESTINATION_NOT_PERMITTED);
     }
 
+    @Core
     @Test
     void waitsForPendingDiscovery() throws ProblemException {
         StoredObjectReport stored = fixture.storeSnapshot("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
@@ -249,6 +251,7 @@ class SnapshotSourcesIT {
         assertThat(refusalOf("gone", "{backup: {name: gone}}")).isEqualTo(Reason.BACKUP_NOT_FOUND);
     }
 
+    @Core
     @Test
     void rejectsLatestIfDiscoveryCouldNotReadNewerBackup() throws ProblemException {
         StoredObjectReport stored = fixture.storeSnapshot("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
@@ -294,6 +297,7 @@ class SnapshotSourcesIT {
     }
 
     /** The fixture's only store has the copy. The original destination does not exist. */
+    @Core
     @Test
     void suggestsAndUsesCopyIfOriginalStoreIsLost() throws ProblemException {
         StoredObjectReport copy = fixture.storeSnapshot("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());

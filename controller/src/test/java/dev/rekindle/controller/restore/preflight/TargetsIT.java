@@ -12,6 +12,7 @@ import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
 import dev.rekindle.controller.restore.target.ObservedTarget.TargetPresence;
 import dev.rekindle.controller.restore.target.Targets.RestoreLock;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -70,6 +71,7 @@ class TargetsIT {
         assertThat(facts.etcd().initialMembers()).containsExactly("etcd-0", "etcd-1", "etcd-2");
     }
 
+    @Core
     @Test
     void restoresWholeInitialClusterOfOperatorStatefulSet() throws ProblemException {
         HasMetadata cluster = fixture.create(TargetManifests.etcdCluster("prod"));
@@ -109,6 +111,7 @@ class TargetsIT {
                 .isEmpty();
     }
 
+    @Core
     @Test
     void guessesLayoutOfAwaitedClusterAndDetectsWrongGuess() throws ProblemException {
         EtcdRestore restore = fixture.restore("back", """
@@ -148,6 +151,7 @@ class TargetsIT {
         assertThat(roles(facts)).isEqualTo("[prod-0 SEED, prod-2 JOINER]");
     }
 
+    @Core
     @Test
     void findsPodsOfCustomOwner() throws ProblemException {
         HasMetadata owner = fixture.create("""
@@ -171,6 +175,7 @@ class TargetsIT {
         assertThat(facts.presence()).isEqualTo(TargetPresence.IN_PLACE);
     }
 
+    @Core
     @Test
     void rejectsPodsOfDifferentOwner() {
         HasMetadata owner = fixture.create(TargetManifests.statefulSet());

@@ -9,6 +9,7 @@ import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
 import dev.rekindle.controller.restore.steps.InstalledApi;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -47,6 +48,7 @@ class TemplatePreflightIT {
         fixture.close();
     }
 
+    @Slow
     @Test
     void choosesTemplateAndWarns() {
         fixture.create(TargetManifests.statefulSet());
@@ -54,6 +56,7 @@ class TemplatePreflightIT {
         assertByTemplate("does not serve MutatingAdmissionPolicy");
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             serviceName: etcd             | updateStrategy: {rollingUpdate: {partition: 1}}      | pods below the partition
@@ -76,6 +79,7 @@ class TemplatePreflightIT {
         });
     }
 
+    @Slow
     @Test
     void rejectsOtherOwnersWithAdvice() {
         fixture.create(TargetManifests.etcdCluster("prod"));
@@ -131,6 +135,7 @@ class TemplatePreflightIT {
     @Nested
     @ApiServer(mutation = ApiServer.Mutation.IGNORED)
     class WithItsPluginSwitchedOff {
+        @Slow
         @Test
         void alsoChoosesTemplate() {
             fixture.create(TargetManifests.statefulSet());

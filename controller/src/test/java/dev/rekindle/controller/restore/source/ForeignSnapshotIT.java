@@ -8,6 +8,7 @@ import dev.rekindle.bbolt.PositionalSource;
 import dev.rekindle.controller.restore.source.ForeignSnapshotReader.ForeignSnapshot;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.snapshot.SnapshotReport.Authentication;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.PreparedSnapshot;
 import dev.rekindle.testing.SnapshotShape;
@@ -47,6 +48,7 @@ class ForeignSnapshotIT {
         assertThat(read.authentication()).isEqualTo(Authentication.DISABLED);
     }
 
+    @Core
     @Test
     void identifiesFilesThatAreNotSnapshots() throws IOException {
         byte[] snapshot = bytes(SnapshotShape.ONE_KEY.of(ANY));

@@ -10,8 +10,10 @@ import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * command from the status.
  */
 @ApiServer
+@Slow
 class BarePodRollbackIT {
     private static final Duration SOON = Duration.ofMinutes(1);
 
@@ -94,6 +97,7 @@ class BarePodRollbackIT {
         restore.assertRolledBack(OwnerFixture.names());
     }
 
+    @Core
     @Test
     void admitsJoinersOnlyAfterSeedIsVerified() {
         fixture.restoresValidData();

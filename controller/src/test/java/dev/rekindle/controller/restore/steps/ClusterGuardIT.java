@@ -11,6 +11,7 @@ import dev.rekindle.controller.restore.target.ObservedTarget.LayoutSource;
 import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
 import dev.rekindle.controller.restore.target.ObservedTarget.TargetPresence;
 import dev.rekindle.controller.restore.target.Targets.TargetReference;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** An existing guard during another restore of its cluster. */
 @ApiServer
+@Core
 class ClusterGuardIT {
     private static final String MEMBERS = "ec-0=http://ec-0:2380,ec-1=http://ec-1:2380";
 

@@ -19,6 +19,7 @@ import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores the API server's own etcd to a moment at which restores and backups were unfinished. Each tenant has a namespace. */
+@Slow
 class ControlPlaneRestoreIT {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final String CAUSE = "the control plane was restored";

@@ -11,6 +11,7 @@ import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.controller.restore.state.PodWatches;
 import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.LoopbackPort;
@@ -71,6 +72,7 @@ class DeadlinesIT {
         etcd.close();
     }
 
+    @Core
     @Test
     void asksApiServerWhoseCertificateLacksItsAddress(KubernetesApi api) {
         try (var server = TcpFaultProxy.inFrontOf(api.server().url().getPort(), UNCERTIFIED);

@@ -39,6 +39,7 @@ import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
 import dev.rekindle.testing.PreparedSnapshot;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.SnapshotShape;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -65,6 +66,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Verification passes on idle members, also while clients write and compact, and never blocks large members. */
+@Slow
 class MembersInUseIT {
     private static final String TOKEN = "fresh";
     private static final long BUMP = 1_000_000;

@@ -15,8 +15,10 @@ import dev.rekindle.controller.restore.state.PodWatches;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -36,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An entrypoint runs after the init container and can undo its work. The status reports what etcd and its pods show. */
 @ApiServer
+@Slow
 class ObservedStatusIT {
     private static final String ARCHIVE = "/var/lib/etcd/.rekindle-data/archive-" + SingleMemberFixture.TOKEN;
     private static final String RESTORED =
@@ -59,6 +62,7 @@ class ObservedStatusIT {
         etcd.close();
     }
 
+    @Core
     @Test
     void failsIfTheArchiveHasVanished() {
         pinned(status -> status.backupBefore(new BackupBeforeReport("Kept", "etcd-before-1", null)));
@@ -94,6 +98,7 @@ class ObservedStatusIT {
         assertThat(status.members().getFirst().data()).isNull();
     }
 
+    @Core
     @Test
     void failsWithoutRollbackIfPodsDoNotBecomeReady() {
         fixture.pinned();
@@ -116,6 +121,7 @@ class ObservedStatusIT {
         assertThat(fixture.injection()).isEmpty();
     }
 
+    @Core
     @Test
     void failsUntouchedIfTheRequiredBackupCannotBeTaken() {
         fixture.pinnedWith("backupBefore: Required");
@@ -128,6 +134,7 @@ class ObservedStatusIT {
         assertThat(fixture.pod().orElseThrow().getMetadata().getUid()).isEqualTo(pod);
     }
 
+    @Core
     @Test
     void keepsArchivesIfEtcdIsNotTheRestoredCluster() throws InterruptedException {
         fixture.pinned();

@@ -11,9 +11,11 @@ import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.controller.restore.state.PodWatches;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.restore.steps.OrderedReadyFixture.Kubelet;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.CrashingClient;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** OrderedReady pods whose readiness needs a quorum start without the probe and get it back before the restore ends. */
 @ApiServer
+@Slow
 class OrderedRestoreIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 
@@ -134,6 +137,7 @@ class OrderedRestoreIT {
         assertThat(lastThree()).isEqualTo(ONE_AFTER_THE_OTHER);
     }
 
+    @Core
     @Test
     void recreatesOldPodsIfSnapshotIsBad() throws InterruptedException {
         fixture.pinned();

@@ -11,6 +11,7 @@ import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** A restore on an API server that injects unreliably or not at all. */
 @ApiServer
+@Slow
 class PolicyIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

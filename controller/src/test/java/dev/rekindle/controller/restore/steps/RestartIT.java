@@ -10,6 +10,7 @@ import dev.rekindle.controller.restore.state.PodWatches;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.CrashingClient;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** If a controller is killed before any one of its writes, the next one can finish the restore. */
 @ApiServer
+@Slow
 class RestartIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

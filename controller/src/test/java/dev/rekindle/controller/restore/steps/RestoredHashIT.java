@@ -28,6 +28,7 @@ import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification;
 import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification.Hash;
 import dev.rekindle.controller.restore.steps.VerifyMembersStep.RestoredHash;
 import dev.rekindle.testing.ClusterPlan;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.ExpectedKeyspace;
@@ -175,6 +176,7 @@ class RestoredHashIT {
         }
     }
 
+    @Core
     @Test
     void failsWithoutManifestIfEtcdDiffers(KubernetesApi api, TestNamespace namespace) throws Exception {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {

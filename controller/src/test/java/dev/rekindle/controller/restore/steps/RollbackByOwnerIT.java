@@ -6,8 +6,10 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * its location.
  */
 @ApiServer
+@Slow
 class RollbackByOwnerIT {
     private static final Duration SOON = Duration.ofMinutes(1);
 
@@ -108,6 +111,7 @@ class RollbackByOwnerIT {
         }
     }
 
+    @Core
     @Test
     void reportsOldDataLocationIfTooManyPodsTimeOut() throws Exception {
         var fixture = new OwnerFixture(installed, etcd, SimulatedOwner.PLAIN_SET);

@@ -19,8 +19,10 @@ import dev.rekindle.controller.restore.state.PodWatches;
 import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.Test;
 
 /** An in-place restore that fails verification is rolled back, unless the spec disables that. */
 @ApiServer
+@Slow
 class RollbackStepIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 
@@ -196,6 +199,7 @@ class RollbackStepIT {
         assertThat(fixture.status().terminal()).isNull();
     }
 
+    @Core
     @Test
     void doesNotRollBackVerifiedMembers() {
         EtcdRestore restore = fixture.pinned();

@@ -8,8 +8,10 @@ import dev.rekindle.controller.SecondWriter;
 import dev.rekindle.controller.restore.machine.RestoreStateMachine;
 import dev.rekindle.controller.restore.state.PodWatches;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Another writer keeps updating the StatefulSet during template injection. */
 @ApiServer(mutation = ApiServer.Mutation.UNKNOWN)
+@Slow
 class SecondWriterIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 
@@ -43,6 +46,7 @@ class SecondWriterIT {
     }
 
     /** For example GitOps. Fields that it does not declare are kept, and replacing the object is rejected. */
+    @Core
     @Test
     void toleratesReapplyingTheStatefulSet() throws InterruptedException {
         var writer = new SecondWriter(fixture.installed().admin(), fixture.set());

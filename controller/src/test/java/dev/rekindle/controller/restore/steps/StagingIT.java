@@ -9,8 +9,10 @@ import dev.rekindle.controller.restore.machine.RestoreStateMachine;
 import dev.rekindle.controller.restore.state.PodWatches;
 import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.CrashingClient;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -91,6 +93,7 @@ class StagingIT {
         assertRemoved();
     }
 
+    @Core
     @Test
     void damagedSnapshotStopsNothing() {
         startStaging();
@@ -102,6 +105,7 @@ class StagingIT {
         assertThat(fixture.node().trials()).isEmpty();
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -142,6 +146,7 @@ class StagingIT {
     }
 
     /** The controller dies after each write from the cancel on. */
+    @Core
     @Test
     void removesCopyAfterCancel() {
         startStaging();

@@ -8,9 +8,11 @@ import dev.rekindle.controller.restore.machine.RestoreStateMachine;
 import dev.rekindle.controller.restore.state.PodWatches;
 import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.CrashingClient;
 import dev.rekindle.testing.kubernetes.ForeignKind;
@@ -78,6 +80,7 @@ class StopClientsIT {
         return Sample.oneIn(6).of(IntStream.range(0, WRITES).boxed().toList());
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("someWrites")
     void resumesAfterKill(int writes) {
@@ -96,6 +99,7 @@ class StopClientsIT {
         assertResumed(RestorePhase.ROLLED_BACK);
     }
 
+    @Core
     @Test
     void keepsEtcdUntilClientsAreGoneAndResumesAfterCancel() {
         create("""

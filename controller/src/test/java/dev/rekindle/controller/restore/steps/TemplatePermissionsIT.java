@@ -10,6 +10,7 @@ import dev.rekindle.controller.restore.state.PodWatches;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** The installed RBAC rules suffice for template injection. {@code RightsIT} covers admission injection. */
 @ApiServer(mutation = ApiServer.Mutation.UNKNOWN)
+@Slow
 class TemplatePermissionsIT {
     private static final String SYSTEM = "rekindle-system";
     private static final Path CONFIG = Path.of("..", "config");

@@ -13,6 +13,7 @@ import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.CrashingClient;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * unchanged.
  */
 @ApiServer(mutation = ApiServer.Mutation.UNKNOWN)
+@Slow
 class TemplateRestoreIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

@@ -14,8 +14,10 @@ import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.CrashingClient;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -205,6 +207,7 @@ class TrialIT {
         assertThat(warnings(fixture.status())).singleElement().asString().contains("config/policy", "other/localize:1");
     }
 
+    @Core
     @Test
     void failsIfThirdPartyRejectsPod() throws InterruptedException {
         fixture.installed()
@@ -249,6 +252,7 @@ class TrialIT {
     }
 
     /** Lock, ticket, trial pod, its deletion, injection, and the status writes in between. */
+    @Slow
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
     void resumesAfterControllerIsKilled(int writes) throws InterruptedException {

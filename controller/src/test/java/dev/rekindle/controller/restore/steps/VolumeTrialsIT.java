@@ -6,6 +6,7 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.controller.restore.state.PodWatches;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -44,6 +45,7 @@ class VolumeTrialsIT {
         etcd.close();
     }
 
+    @Core
     @Test
     void failsBeforeDeletingOldPodIfVolumeIsTooSmall() throws InterruptedException {
         String old = triesTheSnapshot(false);

@@ -19,8 +19,8 @@ class OwnerUidsTest {
                 "/api", DISCOVERY,
                 "/api/v1/namespaces/shop/configmaps/living", "{'metadata': {'uid': 'new'}}",
                 "/api/v1/namespaces/shop/configmaps/going", "{'metadata': {'uid': 'b', 'deletionTimestamp': 'now'}}");
-        var live = new LiveObjects(
-                (_, path, _, _, _) -> new ApiTransport.Answer(200, json(answers.getOrDefault(path, "{'metadata': {}}"))));
+        var live = new LiveObjects((_, path, _, _, _) ->
+                new ApiTransport.Answer(200, json(answers.getOrDefault(path, "{'metadata': {}}"))));
         KubeObject owned = KubeObject.decode("configmaps", json("""
                 {'metadata': {'namespace': 'shop', 'name': 'owned', 'ownerReferences': [
                   {'apiVersion': 'v1', 'kind': 'ConfigMap', 'name': 'living', 'uid': 'a'},

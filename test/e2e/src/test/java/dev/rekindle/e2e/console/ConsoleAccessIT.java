@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rekindle.console.InClusterConsole;
 import dev.rekindle.console.http.WebServer;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Core;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** Who is let in, and which requests may change something. It speaks plain HTTP, to send what no browser would. */
 @ApiServer
+@Slow
 class ConsoleAccessIT {
     private static final String ETCD = "/etcds/%s/statefulset/etcd";
 
@@ -39,6 +42,7 @@ class ConsoleAccessIT {
         kubeconfig = cluster.kubeconfig(api.admin(), "default");
     }
 
+    @Core
     @Test
     void onlyAPostWithThePagesTokenChangesSomething() throws IOException {
         cluster.namespace("forms");
@@ -89,6 +93,7 @@ class ConsoleAccessIT {
         }
     }
 
+    @Core
     @Test
     void startsOneRestoreOnlyAfterARecentDryRunAndTheTypedName() throws IOException {
         cluster.namespace("guards");
@@ -166,6 +171,7 @@ class ConsoleAccessIT {
         }
     }
 
+    @Core
     @Test
     void explainsAMissingBrowserAndAPortInUse() {
         try (var first = new RunningConsole(Map.of("KUBECONFIG", kubeconfig.toString(), "BROWSER", "/no/browser"));
@@ -177,6 +183,7 @@ class ConsoleAccessIT {
         }
     }
 
+    @Core
     @Test
     void inAClusterEachRequestActsAsItsUser() throws IOException {
         cluster.namespace("team");

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rekindle.console.page.Display;
 import dev.rekindle.console.page.EtcdId;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFaultProxy;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -118,6 +119,7 @@ class ConsolePagesIT {
         }
     }
 
+    @Slow
     @Test
     void showsTheWorstFirstAndTheDropInKeys(KubernetesApi api) {
         var cluster = ReportedCluster.install(api);
@@ -228,6 +230,7 @@ class ConsolePagesIT {
         }
     }
 
+    @Slow
     @Test
     void everyPageKeepsTextAsTextAndIsAccessible(KubernetesApi api) {
         var cluster = ReportedCluster.install(api);

@@ -8,9 +8,11 @@ import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.Command;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.RunningCommand;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.SnapshotShape;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs two {@code restore-localize} processes on one data directory, as when a pod is replaced before the old one has
  * exited.
  */
+@Slow
 class TwoRestoresIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
 
@@ -50,6 +53,7 @@ class TwoRestoresIT {
         plan.close();
     }
 
+    @Core
     @Test
     void secondWaitsAndFindsRestoreDone() throws Exception {
         // Stop the first process when it opens its receipt, just before publishing, until the second is waiting for

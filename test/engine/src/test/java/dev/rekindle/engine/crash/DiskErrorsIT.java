@@ -6,6 +6,7 @@ import dev.rekindle.engine.LocalizeResult;
 import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests failing system calls (all of them in {@code hack/soak}), full volumes and read-only volumes. */
+@Slow
 class DiskErrorsIT {
     private static final int ENVIRONMENT = 10;
     private static final int PAGE = 4096;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ class KillAtEveryChangeIT {
         restoreLocalize = RestoreLocalizeProgram.restoring(origin.snapshot(), work.resolve("ticket"));
     }
 
+    @Slow
     @Test
     void isAtomicOnEmptyVolume() throws IOException {
         sweep(restoreLocalize, InitialVolume.EMPTY, new Sample(0, 8));
@@ -44,6 +46,7 @@ class KillAtEveryChangeIT {
         sweep(restoreLocalize, withOldData(), new Sample(1, 8));
     }
 
+    @Slow
     @Test
     void isAtomicWithStagedSnapshot() throws IOException {
         sweep(restoreLocalize, withStaged(), new Sample(3, 8));
@@ -56,6 +59,7 @@ class KillAtEveryChangeIT {
     }
 
     /** Without an atomic swap there is no member between the two renames. The next run completes the restore. */
+    @Slow
     @Test
     void recoversWithoutAtomicSwap() throws IOException {
         sweep(restoreLocalize.withoutExchange(), withOldData(), new Sample(2, 8));
@@ -101,6 +105,7 @@ class KillAtEveryChangeIT {
     }
 
     /** Shows that this suite detects a non-atomic restore. */
+    @Slow
     @Test
     void detectsPartialRestoreByEtcdutl() throws IOException {
         try (var fixture = peer(origin)) {

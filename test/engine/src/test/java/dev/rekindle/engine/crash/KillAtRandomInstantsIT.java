@@ -6,6 +6,7 @@ import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
 import dev.rekindle.testing.Seed;
+import dev.rekindle.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sends SIGKILL at random times, once or repeatedly, then reruns the command. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Slow
 class KillAtRandomInstantsIT {
     private static final long SEED = Seed.of(20_261_121);
     private static final int MEBIBYTE = 1 << 20;

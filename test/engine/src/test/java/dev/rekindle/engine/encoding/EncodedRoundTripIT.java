@@ -26,6 +26,7 @@ import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.ExpectedKeyspace;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Backs up a live etcd in every encoding, restores it from a ticket with a {@code restore-localize} process that has
  * neither Tink nor a private key, and compares the data.
  */
+@Slow
 class EncodedRoundTripIT {
     private static final EtcdVersion VERSION = EtcdVersion.V3_6;
     private static final PrivateKeys OPERATOR = PrivateKeys.generate();

@@ -3,6 +3,7 @@ package dev.rekindle.engine.generations;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Writes, compacts, backs up and restores an etcd three times in a row, with every restore method. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class GenerationsIT {
     private static final int DEPTH = 3;
     private static final KeyTable TABLE = new KeyTable();

@@ -1,6 +1,7 @@
 package dev.rekindle.engine.generations;
 
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Restores a backup to a cluster with the next minor etcd version or a different size. */
+@Slow
 class OtherClusterIT {
     private static final List<Change> UPGRADES = List.of(
             new Change(EtcdVersion.V3_4, 1, EtcdVersion.V3_5, 1),

@@ -12,6 +12,7 @@ import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Seed;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.SnapshotFacts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests snapshots that have a valid checksum but differ from the backup. */
+@Slow
 class ForgeryIT {
     private static final long SEED = Seed.of(20_261_121);
     private static final int KEYS = 100;

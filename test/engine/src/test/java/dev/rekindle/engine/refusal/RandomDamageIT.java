@@ -7,6 +7,7 @@ import dev.rekindle.snapshot.ScanOptions;
 import dev.rekindle.snapshot.SnapshotScanner;
 import dev.rekindle.testing.Sample;
 import dev.rekindle.testing.Seed;
+import dev.rekindle.testing.Slow;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Flips single random bits in a 100 MB snapshot. */
+@Slow
 class RandomDamageIT {
     private static final long SEED = Seed.of(20_261_121);
     private static final int FLIPS = 10_000;

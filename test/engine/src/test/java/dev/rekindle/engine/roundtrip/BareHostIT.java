@@ -12,6 +12,7 @@ import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.ExpectedKeyspace;
 import dev.rekindle.testing.MemberPlan;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.SnapshotShape;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests an empty environment, as under cron or systemd, and Docker Compose host names with underscores. */
+@Slow
 class BareHostIT {
     /** Without a locale, Java cannot decode non-ASCII arguments. */
     private static final String UNREADABLE = "Malformed input or input contains unmappable characters";

@@ -9,6 +9,7 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that a restore clears and reports the old cluster's downgrade state and alarms. */
+@Slow
 class OldClusterStateIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.engine.InProcessRestore;
 import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.testing.ClusterPlan;
+import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Seed;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs a seeded workload of puts, deletes, transactions, leases and compactions, then snapshots, restores and boots.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Core
 class RoundTripIT {
     private static final int OPERATIONS = 400;
 

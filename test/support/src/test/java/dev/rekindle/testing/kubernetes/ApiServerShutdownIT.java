@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** After the last test or a failed start, logs of failures are printed and no process remains. */
 @Isolated("it listens to System.err")
+@Slow
 class ApiServerShutdownIT {
 
     @Test
