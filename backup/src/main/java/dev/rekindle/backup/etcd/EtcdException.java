@@ -131,9 +131,4 @@ public final class EtcdException extends IOException {
     public Kind kind() {
         return kind;
     }
-
-    /** Returns the endpoint that failed. */
-    public Endpoint endpoint() {
-        return endpoint;
-    }
 }

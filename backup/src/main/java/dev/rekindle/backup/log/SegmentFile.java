@@ -198,11 +198,6 @@ public final class SegmentFile {
         return bytes.substring(bytes.size() - body.size());
     }
 
-    /** Returns whether it has a signature, valid or not. */
-    public boolean isSigned() {
-        return bytes.byteAt(lineEnd(bytes, 0) + 1) != '\n';
-    }
-
     /** Decodes the revisions. Their rows share one array. */
     Segment decode(List<PrivateKeys> keys) throws IOException {
         SegmentHeader header = stored.header();

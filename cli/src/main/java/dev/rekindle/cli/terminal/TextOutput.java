@@ -21,8 +21,4 @@ public final class TextOutput {
     public void raw(String text) throws IOException {
         writer.write(text);
     }
-
-    public void flush() throws IOException {
-        writer.flush();
-    }
 }

@@ -39,10 +39,6 @@ final class PartBuffer {
         return length == capacity;
     }
 
-    int length() {
-        return length;
-    }
-
     /** Empties the buffer and keeps its memory. */
     void clear() {
         crc.reset();

@@ -68,10 +68,6 @@ public record S3Writing(
         }
     }
 
-    public S3Writing withStorageClass(String other) {
-        return withStorageClass(Optional.of(other));
-    }
-
     public S3Writing withRetention(Retention other) {
         return withRetention(Optional.of(other));
     }
