@@ -2,7 +2,6 @@ package dev.rekindle.recovery.controlplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,4 +62,9 @@ class FileArchiveTest {
         assertThatThrownBy(() -> FileArchive.read(node, List.of("/etc/kubernetes"), _ -> false))
                 .hasMessageContainingAll("16 MiB", "/etc/kubernetes/old.db");
     }
+
+@Test
+void hidesSecretsInToString() {
+assertThat(new FileArchive.Entry(ByteString.copyFromUtf8("hunter2"), 0600, "").toString()).contains("7 bytes").doesNotContain("hunter2");
+}
 }

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.backup.node;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.common.keys;
+
+import org.jspecify.annotations.NullMarked;

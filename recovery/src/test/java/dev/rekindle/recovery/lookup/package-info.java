@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.recovery.lookup;
+
+import org.jspecify.annotations.NullMarked;
