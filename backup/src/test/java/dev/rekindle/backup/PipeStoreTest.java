@@ -2,6 +2,7 @@ package dev.rekindle.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectPrefix;
@@ -37,16 +38,23 @@ class PipeStoreTest {
         assertThat(pipe.toByteArray()).isEqualTo(snapshot);
     }
 
-@Test
-void refusesToReadListOrDelete() {
-var key = PipeStore.KEYS.object();
-var version = new ObjectVersion("piped");
-try (var store = new PipeStore(new ByteArrayOutputStream(), "stdout")) {
-List<ThrowingCallable> calls = List.of(() -> store.read(key, version, ByteRange.ALL), () -> store.list(ObjectPrefix.ROOT), () -> store.delete(key, version), () -> store.ticket(key, version, Duration.ofHours(1)), () -> store.probe(ObjectPrefix.ROOT));
+    @Test
+    void refusesToReadListOrDelete() {
+        var key = PipeStore.KEYS.object();
+        var version = new ObjectVersion("piped");
+        try (var store = new PipeStore(new ByteArrayOutputStream(), "stdout")) {
+            List<ThrowingCallable> calls = List.of(
+                    () -> store.read(key, version, ByteRange.ALL),
+                    () -> store.list(ObjectPrefix.ROOT),
+                    () -> store.delete(key, version),
+                    () -> store.ticket(key, version, Duration.ofHours(1)),
+                    () -> store.probe(ObjectPrefix.ROOT));
 
-for (ThrowingCallable call : calls) { assertThatThrownBy(call).hasMessage("stdout can only be written"); }
-assertThat(store.sweep(ObjectPrefix.ROOT, Duration.ZERO)).isZero();
-assertThat(store.location()).isEqualTo("stdout");
-}
-}
+            for (ThrowingCallable call : calls) {
+                assertThatThrownBy(call).hasMessage("stdout can only be written");
+            }
+            assertThat(store.sweep(ObjectPrefix.ROOT, Duration.ZERO)).isZero();
+            assertThat(store.location()).isEqualTo("stdout");
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package dev.rekindle.cli.keep;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -9,16 +10,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class MetricsFileTest {
-@Test
-void logDoesNotRecreateDeletedFile(@TempDir Path folder) throws IOException {
-Path path = folder.resolve("keep.prom");
-var metrics = new MetricsFile(path, "store");
-metrics.write(Instant.EPOCH, Optional.empty());
-assertThat(path).exists();
+    @Test
+    void logDoesNotRecreateDeletedFile(@TempDir Path folder) throws IOException {
+        Path path = folder.resolve("keep.prom");
+        var metrics = new MetricsFile(path, "store");
+        metrics.write(Instant.EPOCH, Optional.empty());
+        assertThat(path).exists();
 
-metrics.delete();
-metrics.writeLog(Optional.empty(), Instant.EPOCH);
+        metrics.delete();
+        metrics.writeLog(Optional.empty(), Instant.EPOCH);
 
-assertThat(folder).isEmptyDirectory();
-}
+        assertThat(folder).isEmptyDirectory();
+    }
 }

@@ -1,6 +1,7 @@
 package dev.rekindle.controller.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,9 +25,15 @@ class VolumeServerSecretTest {
         assertThat(secret.isValidFor(PLACE, MADE.minus(Duration.ofHours(5)))).isFalse();
     }
 
-@Test
-void hidesSecretsInToString() {
-assertThat(new VolumeServerSecret(URI.create("https://volume.invalid"), "certificate", "hunter2", "hunter2").toString()).contains("volume.invalid").doesNotContain("hunter2");
-assertThat(new VolumeServers.VolumeServerAccess(URI.create("https://volume.invalid"), "certificate", "hunter2").toString()).contains("volume.invalid").doesNotContain("hunter2");
-}
+    @Test
+    void hidesSecretsInToString() {
+        assertThat(new VolumeServerSecret(URI.create("https://volume.invalid"), "certificate", "hunter2", "hunter2")
+                        .toString())
+                .contains("volume.invalid")
+                .doesNotContain("hunter2");
+        assertThat(new VolumeServers.VolumeServerAccess(URI.create("https://volume.invalid"), "certificate", "hunter2")
+                        .toString())
+                .contains("volume.invalid")
+                .doesNotContain("hunter2");
+    }
 }

@@ -2,6 +2,7 @@ package dev.rekindle.recovery.controlplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,8 +64,10 @@ class FileArchiveTest {
                 .hasMessageContainingAll("16 MiB", "/etc/kubernetes/old.db");
     }
 
-@Test
-void hidesSecretsInToString() {
-assertThat(new FileArchive.Entry(ByteString.copyFromUtf8("hunter2"), 0600, "").toString()).contains("7 bytes").doesNotContain("hunter2");
-}
+    @Test
+    void hidesSecretsInToString() {
+        assertThat(new FileArchive.Entry(ByteString.copyFromUtf8("hunter2"), 0600, "").toString())
+                .contains("7 bytes")
+                .doesNotContain("hunter2");
+    }
 }
