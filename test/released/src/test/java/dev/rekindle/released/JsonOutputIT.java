@@ -40,9 +40,9 @@ class JsonOutputIT {
                     "restore --from file://SNAPSHOT --data-dir WORK/data --name m --initial-cluster m=http://127.0.0.1:2380"
                             + " --initial-advertise-peer-urls http://127.0.0.1:2380 --restore-id first"));
 
-    /** Locations, times and messages. */
-    private static final Set<String> VARIABLE =
-            Set.of("store", "dataDir", "plannedAt", "timingsMillis", "explanation", "detail", "what", "why", "notes");
+    /** Locations, users, times and messages. */
+    private static final Set<String> VARIABLE = Set.of(
+            "store", "dataDir", "owner", "plannedAt", "timingsMillis", "explanation", "detail", "what", "why", "notes");
 
     /** A new backup comes from another etcd, so its IDs, hashes and sizes differ too. */
     private static final Set<String> VARIABLE_OF_A_NEW_BACKUP = Set.of(
