@@ -25,7 +25,13 @@
     <module>timetable</module>
     <module>localize</module>
     <module>objectstore</module>
+    <module>etcd-client</module>
+    <module>repository</module>
+    <module>drill-checks</module>
     <module>backup</module>
+    <module>source</module>
+    <module>node</module>
+    <module>drill</module>
     <module>recovery</module>
     <module>api</module>
     <module>controller</module>
@@ -210,8 +216,44 @@
       </dependency>
       <dependency>
         <groupId>dev.rekindle</groupId>
+        <artifactId>rekindle-etcd-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rekindle</groupId>
+        <artifactId>rekindle-repository</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rekindle</groupId>
+        <artifactId>rekindle-drill-checks</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rekindle</groupId>
         <artifactId>rekindle-backup</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rekindle</groupId>
+        <artifactId>rekindle-source</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rekindle</groupId>
+        <artifactId>rekindle-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rekindle</groupId>
+        <artifactId>rekindle-drill</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rekindle</groupId>
+        <artifactId>rekindle-repository</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>dev.rekindle</groupId>

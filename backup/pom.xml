@@ -12,52 +12,26 @@
 
   <artifactId>rekindle-backup</artifactId>
   <name>Rekindle: backup</name>
-  <description>Selects a member, streams and verifies its snapshot, and stores it with a manifest.</description>
+  <description>Takes verified snapshots, and records the changes between them.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.rekindle</groupId>
-      <artifactId>rekindle-common</artifactId>
+      <artifactId>rekindle-etcd-client</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.rekindle</groupId>
-      <artifactId>rekindle-bbolt-reader</artifactId>
+      <artifactId>rekindle-repository</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.rekindle</groupId>
-      <artifactId>rekindle-objectstore</artifactId>
+      <artifactId>rekindle-drill-checks</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.etcd</groupId>
-      <artifactId>jetcd-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.etcd</groupId>
-      <artifactId>jetcd-grpc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-netty</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.crypto.tink</groupId>
-      <artifactId>tink</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.datatype</groupId>
-      <artifactId>jackson-datatype-jdk8</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.datatype</groupId>
-      <artifactId>jackson-datatype-jsr310</artifactId>
+      <groupId>dev.rekindle</groupId>
+      <artifactId>rekindle-repository</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.rekindle</groupId>

@@ -38,6 +38,10 @@
     </dependency>
     <dependency>
       <groupId>dev.rekindle</groupId>
+      <artifactId>rekindle-drill</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rekindle</groupId>
       <artifactId>rekindle-bbolt-reader</artifactId>
     </dependency>
     <dependency>

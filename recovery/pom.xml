@@ -12,48 +12,16 @@
 
   <artifactId>rekindle-recovery</artifactId>
   <name>Rekindle: recovery</name>
-  <description>Drills, and the backup and restore of a control plane's node, without a terminal.</description>
+  <description>Brings keys or Kubernetes objects from a snapshot back into a running cluster.</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.rekindle</groupId>
-      <artifactId>rekindle-common</artifactId>
+      <artifactId>rekindle-source</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.rekindle</groupId>
-      <artifactId>rekindle-bbolt-reader</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.rekindle</groupId>
-      <artifactId>rekindle-localize</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.rekindle</groupId>
-      <artifactId>rekindle-objectstore</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.rekindle</groupId>
-      <artifactId>rekindle-backup</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-yaml</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>software.pando.crypto</groupId>
-      <artifactId>salty-coffee</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
+      <artifactId>rekindle-node</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.rekindle</groupId>

@@ -1,11 +1,11 @@
 package dev.rekindle.backup;
 
-import dev.rekindle.backup.encoding.ObjectEncoding;
-import dev.rekindle.backup.etcd.StreamLimits;
 import dev.rekindle.backup.member.MemberDiscovery;
 import dev.rekindle.backup.member.MemberScan;
 import dev.rekindle.backup.spool.Spool;
-import dev.rekindle.backup.verify.DeepScan;
+import dev.rekindle.etcd.StreamLimits;
+import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.verify.DeepScan;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,17 +1,19 @@
 package dev.rekindle.backup;
 
-import dev.rekindle.backup.BackupException.Reason;
 import dev.rekindle.backup.BackupOptions.Quorum;
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.backup.member.ClusterSurvey;
 import dev.rekindle.backup.member.ClusterView;
 import dev.rekindle.backup.member.MemberChoice;
 import dev.rekindle.backup.member.MemberChoice.Candidate;
 import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.etcd.EtcdConnection;
+import dev.rekindle.etcd.EtcdException;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.repository.BackupException;
+import dev.rekindle.repository.BackupException.Reason;
+import dev.rekindle.repository.Publication;
+import dev.rekindle.repository.manifest.ManifestSigner;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.HashMap;

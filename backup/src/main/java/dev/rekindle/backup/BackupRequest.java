@@ -1,10 +1,11 @@
 package dev.rekindle.backup;
 
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.spool.Spool;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Endpoint;
 import dev.rekindle.objectstore.Metadata;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.manifest.Manifest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.rekindle.backup;
 
-import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.member.CrossMemberResult;
 import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.snapshot.SnapshotReport;
 
 /** A completed backup: object and manifest are stored. */

@@ -1,9 +1,10 @@
 package dev.rekindle.backup;
 
-import dev.rekindle.backup.encoding.Recipients;
-import dev.rekindle.backup.etcd.EtcdKv;
-import dev.rekindle.backup.manifest.ControlPlane;
-import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.etcd.EtcdKv;
+import dev.rekindle.repository.Publication;
+import dev.rekindle.repository.encoding.Recipients;
+import dev.rekindle.repository.manifest.ControlPlane;
+import dev.rekindle.repository.manifest.Manifest;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.rekindle.backup;
 
-import dev.rekindle.backup.etcd.EtcdKv;
-import dev.rekindle.backup.manifest.ControlPlane;
+import dev.rekindle.etcd.EtcdKv;
+import dev.rekindle.repository.manifest.ControlPlane;
 import java.io.IOException;
 import java.util.Optional;
 

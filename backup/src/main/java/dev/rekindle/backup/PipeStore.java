@@ -14,6 +14,7 @@ import dev.rekindle.objectstore.ReadTicket;
 import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
+import dev.rekindle.repository.BackupKeys;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

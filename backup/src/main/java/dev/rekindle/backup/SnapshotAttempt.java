@@ -1,14 +1,7 @@
 package dev.rekindle.backup;
 
-import dev.rekindle.backup.BackupException.Reason;
 import dev.rekindle.backup.BackupOptions.Comparison;
 import dev.rekindle.backup.BackupOptions.Quorum;
-import dev.rekindle.backup.encoding.EncodedUpload;
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.etcd.SnapshotStream;
-import dev.rekindle.backup.manifest.ControlPlane;
-import dev.rekindle.backup.manifest.Manifest;
-import dev.rekindle.backup.manifest.ManifestContent;
 import dev.rekindle.backup.member.ClusterSurvey;
 import dev.rekindle.backup.member.ClusterView;
 import dev.rekindle.backup.member.CorruptAlarm;
@@ -21,9 +14,19 @@ import dev.rekindle.backup.member.MemberScan;
 import dev.rekindle.backup.member.RowSurvey;
 import dev.rekindle.backup.spool.Spool;
 import dev.rekindle.backup.spool.SpooledUpload;
+import dev.rekindle.etcd.EtcdConnection;
+import dev.rekindle.etcd.EtcdMember;
+import dev.rekindle.etcd.SnapshotStream;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
+import dev.rekindle.repository.BackupException;
+import dev.rekindle.repository.BackupException.Reason;
+import dev.rekindle.repository.Publication;
+import dev.rekindle.repository.encoding.EncodedUpload;
+import dev.rekindle.repository.manifest.ControlPlane;
+import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.manifest.ManifestContent;
 import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.RowChecksums;
 import dev.rekindle.snapshot.ScanOptions;
@@ -246,9 +249,9 @@ final class SnapshotAttempt {
                 member.status().version(),
                 origin.cluster().linearizableRevision(),
                 ManifestContent.kebabCase(proof.comparison().finding()),
-                ManifestContent.comparedBy(proof.comparison()),
+                Optional.of(ManifestContent.kebabCase(proof.comparison().method())).filter(_ -> proof.comparison().finding() != CrossMemberResult.Finding.NOT_COMPARED),
                 request.options().quorum() == Quorum.SURVIVOR ? Optional.of(true) : Optional.empty(),
-                ManifestContent.members(proof.comparison()));
+                proof.comparison().members().stream().map(SnapshotAttempt::member).toList());
         var times = new Manifest.Times(
                 started, finished, Duration.between(started, finished).toMillis());
         return new Manifest(
@@ -260,6 +263,18 @@ final class SnapshotAttempt {
                 request.subject(),
                 times,
                 request.tool());
+    }
+
+    private static Manifest.SeenMember member(CrossMemberResult.MemberVerdict verdict) {
+        return new Manifest.SeenMember(
+                verdict.member().hexId(),
+                verdict.member().name(),
+                verdict.member().role() == EtcdMember.Role.LEARNER,
+                verdict.version(),
+                verdict.hash().map(ManifestContent::hash),
+                verdict.rows(),
+                ManifestContent.kebabCase(verdict.verdict()),
+                verdict.reason().isEmpty() ? Optional.empty() : Optional.of(verdict.reason()));
     }
 
     private Instant now() {

@@ -1,9 +1,10 @@
 package dev.rekindle.backup;
 
-import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.file.FileStore;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.manifest.Manifest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;

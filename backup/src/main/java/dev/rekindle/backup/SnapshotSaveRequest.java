@@ -1,7 +1,7 @@
 package dev.rekindle.backup;
 
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Endpoint;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Endpoint;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -1,7 +1,9 @@
 package dev.rekindle.backup;
 
-import dev.rekindle.backup.encoding.EncodedUpload;
-import dev.rekindle.backup.etcd.SnapshotStream;
+import dev.rekindle.etcd.SnapshotStream;
+import dev.rekindle.repository.BackupException;
+import dev.rekindle.repository.ChunkBroadcaster;
+import dev.rekindle.repository.encoding.EncodedUpload;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.SnapshotScanner;
 import java.io.IOException;

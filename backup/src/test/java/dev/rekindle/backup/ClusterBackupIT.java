@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rekindle.backup.BackupOptions.Comparison;
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.member.CrossMemberResult.Finding;
 import dev.rekindle.backup.member.CrossMemberResult.MemberVerdict;
 import dev.rekindle.backup.member.CrossMemberResult.Verdict;
 import dev.rekindle.backup.member.MemberChoice.Candidate;
 import dev.rekindle.backup.member.MemberDiscovery;
 import dev.rekindle.backup.member.MemberScan;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.EtcdException;
+import dev.rekindle.repository.BackupException;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.Core;

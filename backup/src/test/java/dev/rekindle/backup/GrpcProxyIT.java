@@ -2,7 +2,7 @@ package dev.rekindle.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.backup.etcd.Endpoint;
+import dev.rekindle.etcd.Endpoint;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.EtcdProcess;

@@ -1,8 +1,8 @@
 package dev.rekindle.bench;
 
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.etcd.EtcdConnection;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Endpoint;
+import dev.rekindle.etcd.EtcdConnection;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;

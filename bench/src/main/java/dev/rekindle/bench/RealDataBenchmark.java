@@ -1,10 +1,10 @@
 package dev.rekindle.bench;
 
 import com.google.protobuf.ByteString;
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.etcd.KvOperation;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Endpoint;
+import dev.rekindle.etcd.EtcdConnection;
+import dev.rekindle.etcd.KvOperation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package dev.rekindle.bench;
 
 import com.google.protobuf.ByteString;
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.log.ChangeLog;
-import dev.rekindle.backup.log.LogIndex;
+import dev.rekindle.etcd.EtcdConnection;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.file.FileStoreOptions;
+import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.repository.log.LogIndex;
 import dev.rekindle.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;

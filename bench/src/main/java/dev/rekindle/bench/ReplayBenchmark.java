@@ -1,12 +1,12 @@
 package dev.rekindle.bench;
 
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.etcd.HashKvAnswer;
-import dev.rekindle.backup.etcd.KvOperation;
-import dev.rekindle.backup.log.ChangeLog;
+import dev.rekindle.etcd.EtcdConnection;
+import dev.rekindle.etcd.HashKvAnswer;
+import dev.rekindle.etcd.KvOperation;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.file.FileStoreOptions;
+import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.snapshot.HashKv;
 import io.etcd.jetcd.api.KeyValue;
 import java.io.IOException;

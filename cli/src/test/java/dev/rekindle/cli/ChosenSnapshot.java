@@ -3,11 +3,11 @@ package dev.rekindle.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rekindle.recovery.controlplane.EncryptionConfig;
-import dev.rekindle.recovery.failure.ErrorReports;
-import dev.rekindle.recovery.lookup.Caller;
-import dev.rekindle.recovery.partial.source.OpenedSnapshot;
-import dev.rekindle.recovery.partial.source.SnapshotChoice;
+import dev.rekindle.node.controlplane.EncryptionConfig;
+import dev.rekindle.recovery.source.OpenedSnapshot;
+import dev.rekindle.recovery.source.SnapshotChoice;
+import dev.rekindle.source.Caller;
+import dev.rekindle.source.failure.ErrorReports;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

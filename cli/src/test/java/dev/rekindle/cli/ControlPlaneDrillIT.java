@@ -2,10 +2,10 @@ package dev.rekindle.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.backup.drill.DataCheck;
-import dev.rekindle.backup.node.AgentFiles;
-import dev.rekindle.backup.node.KeepPlan;
-import dev.rekindle.backup.node.KeptDrills;
+import dev.rekindle.backup.keep.AgentFiles;
+import dev.rekindle.backup.keep.KeepPlan;
+import dev.rekindle.backup.keep.KeptDrills;
+import dev.rekindle.drill.check.DataCheck;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.Core;

@@ -1,13 +1,13 @@
 package dev.rekindle.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rekindle.backup.encoding.ObjectEncoding;
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.log.ChangeLog;
+import dev.rekindle.drill.DrillRecorder;
+import dev.rekindle.etcd.ConnectionOptions;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;
-import dev.rekindle.recovery.drill.DrillRecorder;
+import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.testing.store.FakeGcsServer;
 import dev.rekindle.testing.store.GcsServer;
 import dev.rekindle.testing.store.Minio;

@@ -3,11 +3,11 @@ package dev.rekindle.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.backup.BackupOptions;
-import dev.rekindle.backup.node.AgentFiles;
-import dev.rekindle.backup.node.KeepPlan;
-import dev.rekindle.backup.node.KeepReport;
+import dev.rekindle.backup.keep.AgentFiles;
+import dev.rekindle.backup.keep.KeepPlan;
+import dev.rekindle.backup.keep.KeepReport;
 import dev.rekindle.backup.recorder.LogStatus;
-import dev.rekindle.backup.retention.RetentionPolicy;
+import dev.rekindle.repository.retention.RetentionPolicy;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.RunningCommand;
 import dev.rekindle.testing.Slow;

@@ -2,15 +2,15 @@ package dev.rekindle.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.backup.encoding.ObjectEncoding;
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.TlsFiles;
-import dev.rekindle.backup.log.ChangeLog;
+import dev.rekindle.drill.DrillRecorder;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.TlsFiles;
+import dev.rekindle.node.controlplane.LocalEtcd;
+import dev.rekindle.node.controlplane.NodeRoot;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.file.FileStore;
-import dev.rekindle.recovery.controlplane.LocalEtcd;
-import dev.rekindle.recovery.controlplane.NodeRoot;
-import dev.rekindle.recovery.drill.DrillRecorder;
+import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.testing.Core;
 import dev.rekindle.testing.RunningCommand;
 import dev.rekindle.testing.Slow;

@@ -1,9 +1,9 @@
 package dev.rekindle.controller;
 
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.controller.kube.ApiClients;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Endpoint;
+import dev.rekindle.etcd.EtcdConnection;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.backup.encoding.PrivateKeys;
-import dev.rekindle.backup.manifest.SigningKeys;
 import dev.rekindle.bbolt.BboltFile;
 import dev.rekindle.controller.SimulatedStatefulSet.Kubelet;
 import dev.rekindle.controller.SimulatedStatefulSet.Owner;
+import dev.rekindle.repository.encoding.PrivateKeys;
+import dev.rekindle.repository.manifest.SigningKeys;
 import dev.rekindle.snapshot.AuthUser;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;

@@ -1,15 +1,15 @@
 package dev.rekindle.controller;
 
-import dev.rekindle.backup.encoding.ObjectEncoding;
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.log.ChangeLog;
-import dev.rekindle.backup.node.AgentFiles;
-import dev.rekindle.backup.node.KeepReport;
+import dev.rekindle.backup.keep.AgentFiles;
+import dev.rekindle.backup.keep.KeepReport;
 import dev.rekindle.backup.recorder.ContinuousBackup;
 import dev.rekindle.backup.recorder.RecorderOptions;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Endpoint;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.file.FileStore;
+import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.store.S3Bucket;

@@ -1,6 +1,6 @@
 package dev.rekindle.backup.member;
 
-import dev.rekindle.backup.etcd.EtcdAlarm;
+import dev.rekindle.etcd.EtcdAlarm;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package dev.rekindle.backup.member;
 
-import dev.rekindle.backup.etcd.EtcdAlarm;
-import dev.rekindle.backup.etcd.EtcdMember;
-import dev.rekindle.backup.etcd.EtcdMember.Role;
 import dev.rekindle.backup.member.CrossMemberResult.MemberVerdict;
 import dev.rekindle.backup.member.CrossMemberResult.Verdict;
+import dev.rekindle.etcd.EtcdAlarm;
+import dev.rekindle.etcd.EtcdMember;
+import dev.rekindle.etcd.EtcdMember.Role;
 import java.util.Optional;
 import java.util.stream.Collectors;
 

@@ -1,10 +1,10 @@
 package dev.rekindle.backup.member;
 
-import dev.rekindle.backup.etcd.HashKvAnswer;
-import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.member.CrossMemberResult.MemberVerdict;
 import dev.rekindle.backup.member.CrossMemberResult.Verdict;
 import dev.rekindle.backup.member.MemberHash.Reply;
+import dev.rekindle.etcd.HashKvAnswer;
+import dev.rekindle.etcd.MemberStatus;
 import dev.rekindle.snapshot.HashKv;
 import java.io.IOException;
 import java.util.ArrayList;

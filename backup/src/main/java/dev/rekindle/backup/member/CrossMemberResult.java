@@ -1,6 +1,6 @@
 package dev.rekindle.backup.member;
 
-import dev.rekindle.backup.etcd.EtcdMember;
+import dev.rekindle.etcd.EtcdMember;
 import dev.rekindle.snapshot.HashKv;
 import java.util.List;
 import java.util.Optional;

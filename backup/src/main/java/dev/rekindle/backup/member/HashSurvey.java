@@ -1,11 +1,11 @@
 package dev.rekindle.backup.member;
 
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.backup.etcd.EtcdMember;
-import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.member.MemberHash.Reply;
 import dev.rekindle.backup.member.MemberView.Observation;
+import dev.rekindle.etcd.EtcdConnection;
+import dev.rekindle.etcd.EtcdException;
+import dev.rekindle.etcd.EtcdMember;
+import dev.rekindle.etcd.MemberStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.rekindle.backup.member;
 
-import dev.rekindle.backup.etcd.EtcdAlarm;
-import dev.rekindle.backup.etcd.EtcdMember;
-import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.member.MemberView.Observation;
+import dev.rekindle.etcd.EtcdAlarm;
+import dev.rekindle.etcd.EtcdMember;
+import dev.rekindle.etcd.MemberStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

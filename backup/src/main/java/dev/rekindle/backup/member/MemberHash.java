@@ -1,8 +1,8 @@
 package dev.rekindle.backup.member;
 
-import dev.rekindle.backup.etcd.EtcdMember;
-import dev.rekindle.backup.etcd.HashKvAnswer;
-import dev.rekindle.backup.etcd.MemberStatus;
+import dev.rekindle.etcd.EtcdMember;
+import dev.rekindle.etcd.HashKvAnswer;
+import dev.rekindle.etcd.MemberStatus;
 
 /** A member and the result of its HashKV call. */
 public record MemberHash(EtcdMember member, Reply reply) {

@@ -1,11 +1,11 @@
 package dev.rekindle.backup.member;
 
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.backup.etcd.MemberStatus;
-import dev.rekindle.backup.etcd.SnapshotStream;
-import dev.rekindle.backup.etcd.StreamLimits;
 import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.etcd.EtcdConnection;
+import dev.rekindle.etcd.EtcdException;
+import dev.rekindle.etcd.MemberStatus;
+import dev.rekindle.etcd.SnapshotStream;
+import dev.rekindle.etcd.StreamLimits;
 import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.RowChecksums;
 import dev.rekindle.snapshot.ScanOptions;

@@ -1,7 +1,7 @@
 package dev.rekindle.backup.member;
 
-import dev.rekindle.backup.etcd.EtcdMember;
-import dev.rekindle.backup.etcd.MemberStatus;
+import dev.rekindle.etcd.EtcdMember;
+import dev.rekindle.etcd.MemberStatus;
 import java.util.Optional;
 
 /** A member list entry with the member's own status. */

@@ -1,14 +1,14 @@
 package dev.rekindle.backup.member;
 
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.backup.etcd.EtcdMember;
-import dev.rekindle.backup.etcd.MemberStatus;
-import dev.rekindle.backup.etcd.StreamLimits;
 import dev.rekindle.backup.member.CrossMemberResult.MemberVerdict;
 import dev.rekindle.backup.member.CrossMemberResult.Method;
 import dev.rekindle.backup.member.CrossMemberResult.Verdict;
 import dev.rekindle.backup.member.MemberView.Observation;
+import dev.rekindle.etcd.EtcdConnection;
+import dev.rekindle.etcd.EtcdException;
+import dev.rekindle.etcd.EtcdMember;
+import dev.rekindle.etcd.MemberStatus;
+import dev.rekindle.etcd.StreamLimits;
 import dev.rekindle.snapshot.RowChecksums;
 import java.util.Comparator;
 import java.util.HashMap;

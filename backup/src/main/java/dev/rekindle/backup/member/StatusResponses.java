@@ -1,13 +1,13 @@
 package dev.rekindle.backup.member;
 
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.backup.etcd.EtcdMember;
-import dev.rekindle.backup.etcd.MemberList;
-import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.member.MemberView.Observation;
 import dev.rekindle.backup.member.MemberView.Origin;
+import dev.rekindle.etcd.Endpoint;
+import dev.rekindle.etcd.EtcdConnection;
+import dev.rekindle.etcd.EtcdException;
+import dev.rekindle.etcd.EtcdMember;
+import dev.rekindle.etcd.MemberList;
+import dev.rekindle.etcd.MemberStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,17 +1,17 @@
 package dev.rekindle.backup.recorder;
 
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.backup.etcd.MemberStatus;
-import dev.rekindle.backup.log.ListedSegment;
-import dev.rekindle.backup.log.LogException;
-import dev.rekindle.backup.log.SegmentHeader;
-import dev.rekindle.backup.log.SegmentId;
-import dev.rekindle.backup.log.TimeMark;
 import dev.rekindle.backup.recorder.ContinuousBackup.Config;
 import dev.rekindle.backup.recorder.RecorderState.Part;
 import dev.rekindle.backup.recorder.Timeline.EndedException;
+import dev.rekindle.etcd.Endpoint;
+import dev.rekindle.etcd.EtcdConnection;
+import dev.rekindle.etcd.EtcdException;
+import dev.rekindle.etcd.MemberStatus;
+import dev.rekindle.repository.log.ListedSegment;
+import dev.rekindle.repository.log.LogException;
+import dev.rekindle.repository.log.SegmentHeader;
+import dev.rekindle.repository.log.SegmentId;
+import dev.rekindle.repository.log.TimeMark;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

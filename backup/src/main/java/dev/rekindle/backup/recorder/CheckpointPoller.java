@@ -1,9 +1,9 @@
 package dev.rekindle.backup.recorder;
 
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.backup.etcd.HashKvAnswer;
-import dev.rekindle.backup.etcd.MemberStatus;
+import dev.rekindle.etcd.EtcdConnection;
+import dev.rekindle.etcd.EtcdException;
+import dev.rekindle.etcd.HashKvAnswer;
+import dev.rekindle.etcd.MemberStatus;
 import dev.rekindle.snapshot.HashKv;
 import java.time.Duration;
 import java.util.function.Consumer;

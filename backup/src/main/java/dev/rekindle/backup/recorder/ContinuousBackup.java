@@ -1,11 +1,11 @@
 package dev.rekindle.backup.recorder;
 
-import dev.rekindle.backup.encoding.ObjectEncoding;
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.log.ChangeLog;
-import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.backup.recorder.RecorderState.Part;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Endpoint;
+import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.repository.manifest.ManifestSigner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

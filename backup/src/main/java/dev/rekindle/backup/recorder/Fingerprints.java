@@ -1,7 +1,7 @@
 package dev.rekindle.backup.recorder;
 
-import dev.rekindle.backup.encoding.Sha256;
-import dev.rekindle.backup.log.Change;
+import dev.rekindle.repository.encoding.Sha256;
+import dev.rekindle.repository.log.Change;
 import io.etcd.jetcd.api.KeyValue;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,11 +1,11 @@
 package dev.rekindle.backup.recorder;
 
-import dev.rekindle.backup.log.ListedSegment;
-import dev.rekindle.backup.log.LogIndex;
-import dev.rekindle.backup.log.LogRetention;
-import dev.rekindle.backup.log.SegmentHeader;
 import dev.rekindle.backup.recorder.ContinuousBackup.Config;
 import dev.rekindle.backup.recorder.RecorderState.Part;
+import dev.rekindle.repository.log.ListedSegment;
+import dev.rekindle.repository.log.LogIndex;
+import dev.rekindle.repository.log.LogRetention;
+import dev.rekindle.repository.log.SegmentHeader;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

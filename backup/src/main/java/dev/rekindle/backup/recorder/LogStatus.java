@@ -1,6 +1,6 @@
 package dev.rekindle.backup.recorder;
 
-import dev.rekindle.backup.log.RestoreWindow;
+import dev.rekindle.repository.log.RestoreWindow;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

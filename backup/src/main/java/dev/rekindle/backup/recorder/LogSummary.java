@@ -1,11 +1,11 @@
 package dev.rekindle.backup.recorder;
 
-import dev.rekindle.backup.log.ChangeLog;
-import dev.rekindle.backup.log.LogIndex;
-import dev.rekindle.backup.log.RestoreWindow;
-import dev.rekindle.backup.log.SegmentHeader;
-import dev.rekindle.backup.log.TimeMark;
 import dev.rekindle.backup.recorder.RecorderState.Part;
+import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.repository.log.LogIndex;
+import dev.rekindle.repository.log.RestoreWindow;
+import dev.rekindle.repository.log.SegmentHeader;
+import dev.rekindle.repository.log.TimeMark;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

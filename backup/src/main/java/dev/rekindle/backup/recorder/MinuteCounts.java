@@ -1,8 +1,8 @@
 package dev.rekindle.backup.recorder;
 
-import dev.rekindle.backup.log.RestoreWindow;
-import dev.rekindle.backup.log.TimeMark;
 import dev.rekindle.backup.recorder.LogStatus.Minute;
+import dev.rekindle.repository.log.RestoreWindow;
+import dev.rekindle.repository.log.TimeMark;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;

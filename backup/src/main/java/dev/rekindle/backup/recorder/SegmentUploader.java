@@ -1,11 +1,11 @@
 package dev.rekindle.backup.recorder;
 
-import dev.rekindle.backup.log.SegmentFile;
-import dev.rekindle.backup.log.SegmentId;
-import dev.rekindle.backup.log.TimeMark;
 import dev.rekindle.backup.recorder.ContinuousBackup.Config;
 import dev.rekindle.backup.recorder.RecorderState.Part;
 import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.repository.log.SegmentFile;
+import dev.rekindle.repository.log.SegmentId;
+import dev.rekindle.repository.log.TimeMark;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.rekindle.backup.recorder;
 
-import dev.rekindle.backup.etcd.EtcdWatch.Row;
-import dev.rekindle.backup.log.Change;
-import dev.rekindle.backup.log.LoggedRevision;
-import dev.rekindle.backup.log.SegmentFile;
-import dev.rekindle.backup.log.SegmentHeader;
-import dev.rekindle.backup.log.StoredSegment;
-import dev.rekindle.backup.log.TimeMark;
 import dev.rekindle.backup.recorder.ContinuousBackup.Config;
+import dev.rekindle.etcd.EtcdWatch.Row;
+import dev.rekindle.repository.log.Change;
+import dev.rekindle.repository.log.LoggedRevision;
+import dev.rekindle.repository.log.SegmentFile;
+import dev.rekindle.repository.log.SegmentHeader;
+import dev.rekindle.repository.log.StoredSegment;
+import dev.rekindle.repository.log.TimeMark;
 import dev.rekindle.snapshot.HashKv;
 import java.io.IOException;
 import java.util.ArrayDeque;

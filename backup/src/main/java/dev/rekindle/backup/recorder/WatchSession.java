@@ -1,13 +1,13 @@
 package dev.rekindle.backup.recorder;
 
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.backup.etcd.EtcdWatch;
-import dev.rekindle.backup.etcd.EtcdWatch.Row;
-import dev.rekindle.backup.log.RestoreWindow;
-import dev.rekindle.backup.log.TimeMark;
 import dev.rekindle.backup.recorder.RecorderState.Part;
 import dev.rekindle.backup.recorder.Timeline.EndedException;
+import dev.rekindle.etcd.EtcdConnection;
+import dev.rekindle.etcd.EtcdException;
+import dev.rekindle.etcd.EtcdWatch;
+import dev.rekindle.etcd.EtcdWatch.Row;
+import dev.rekindle.repository.log.RestoreWindow;
+import dev.rekindle.repository.log.TimeMark;
 import dev.rekindle.snapshot.HashKv;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,12 +2,12 @@ package dev.rekindle.backup.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.backup.etcd.EtcdMember.Role;
-import dev.rekindle.backup.etcd.HashKvAnswer;
-import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.member.CrossMemberResult.Finding;
 import dev.rekindle.backup.member.CrossMemberResult.Verdict;
 import dev.rekindle.backup.member.MemberHash.Reply;
+import dev.rekindle.etcd.EtcdMember.Role;
+import dev.rekindle.etcd.HashKvAnswer;
+import dev.rekindle.etcd.MemberStatus;
 import dev.rekindle.snapshot.HashKv;
 import java.io.IOException;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.rekindle.backup.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.backup.etcd.EtcdAlarm;
-import dev.rekindle.backup.etcd.EtcdMember;
-import dev.rekindle.backup.etcd.EtcdMember.Role;
-import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.member.MemberView.Observation;
 import dev.rekindle.backup.member.MemberView.Origin;
+import dev.rekindle.etcd.EtcdAlarm;
+import dev.rekindle.etcd.EtcdMember;
+import dev.rekindle.etcd.EtcdMember.Role;
+import dev.rekindle.etcd.MemberStatus;
 import dev.rekindle.testing.Seed;
 import java.util.ArrayList;
 import java.util.EnumSet;

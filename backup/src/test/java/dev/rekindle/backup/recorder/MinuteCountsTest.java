@@ -2,8 +2,8 @@ package dev.rekindle.backup.recorder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.backup.log.RestoreWindow;
-import dev.rekindle.backup.log.TimeMark;
+import dev.rekindle.repository.log.RestoreWindow;
+import dev.rekindle.repository.log.TimeMark;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -3,10 +3,10 @@ package dev.rekindle.backup.recorder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.log.Change;
-import dev.rekindle.backup.log.Segment;
-import dev.rekindle.backup.log.SegmentHeader.LeaseTime;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.repository.log.Change;
+import dev.rekindle.repository.log.Segment;
+import dev.rekindle.repository.log.SegmentHeader.LeaseTime;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Bytes;
 import dev.rekindle.testing.Core;

@@ -2,9 +2,9 @@ package dev.rekindle.backup.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.recorder.ContinuousBackup;
 import dev.rekindle.backup.recorder.RecorderOptions;
+import dev.rekindle.etcd.ConnectionOptions;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Bytes;
 import dev.rekindle.testing.EtcdApi;

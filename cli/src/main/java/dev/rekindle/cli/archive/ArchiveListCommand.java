@@ -11,7 +11,7 @@ import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.localize.datadir.KeptData;
 import dev.rekindle.localize.datadir.OldData;
 import dev.rekindle.localize.disk.PosixDisk;
-import dev.rekindle.recovery.failure.ErrorReports;
+import dev.rekindle.source.failure.ErrorReports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;

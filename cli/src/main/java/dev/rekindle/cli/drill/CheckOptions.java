@@ -1,9 +1,9 @@
 package dev.rekindle.cli.drill;
 
-import dev.rekindle.backup.drill.DataCheck;
 import dev.rekindle.common.text.ExpectFlags;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.drill.check.DataCheck;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.rekindle.cli.drill;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.backup.drill.DamageResult;
-import dev.rekindle.backup.drill.DrillReport;
-import dev.rekindle.backup.drill.DrillStepResult;
-import dev.rekindle.backup.drill.DrillVerdict;
-import dev.rekindle.backup.drill.Fact;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.TextOutput;
+import dev.rekindle.drill.check.DamageResult;
+import dev.rekindle.drill.check.DrillReport;
+import dev.rekindle.drill.check.DrillStepResult;
+import dev.rekindle.drill.check.DrillVerdict;
+import dev.rekindle.drill.check.Fact;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

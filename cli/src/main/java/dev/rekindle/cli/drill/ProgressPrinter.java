@@ -1,8 +1,8 @@
 package dev.rekindle.cli.drill;
 
-import dev.rekindle.backup.drill.DrillStepResult;
-import dev.rekindle.backup.drill.DrillVerdict;
-import dev.rekindle.backup.drill.HtmlReport;
+import dev.rekindle.drill.check.DrillStepResult;
+import dev.rekindle.drill.check.DrillVerdict;
+import dev.rekindle.drill.check.HtmlReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

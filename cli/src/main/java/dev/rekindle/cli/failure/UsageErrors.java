@@ -1,7 +1,7 @@
 package dev.rekindle.cli.failure;
 
 import dev.rekindle.objectstore.url.StoreUrl;
-import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.source.failure.ErrorReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.rekindle.cli.keep;
 
-import dev.rekindle.backup.node.AgentFiles;
-import dev.rekindle.backup.node.KeepPlan;
-import dev.rekindle.backup.node.KeepReport;
+import dev.rekindle.backup.keep.AgentFiles;
+import dev.rekindle.backup.keep.KeepPlan;
+import dev.rekindle.backup.keep.KeepReport;
 import dev.rekindle.backup.recorder.LogStatus;
 import dev.rekindle.cli.terminal.Console;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
+import dev.rekindle.source.failure.ErrorReport;
+import dev.rekindle.source.failure.ErrorReports;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.rekindle.cli.keep;
 
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.common.text.ByteSize;
-import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,8 @@
 package dev.rekindle.cli.keep;
 
 import dev.rekindle.backup.ControlPlaneSource;
-import dev.rekindle.backup.drill.DataCheck;
-import dev.rekindle.backup.node.AgentFiles;
-import dev.rekindle.backup.node.KeepPlan;
-import dev.rekindle.backup.retention.RetentionPolicy;
+import dev.rekindle.backup.keep.AgentFiles;
+import dev.rekindle.backup.keep.KeepPlan;
 import dev.rekindle.cli.drill.CheckOptions;
 import dev.rekindle.cli.snapshot.EtcdOptions;
 import dev.rekindle.cli.snapshot.TimeConverter;
@@ -16,10 +14,12 @@ import dev.rekindle.cli.terminal.SizeConverter;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.drill.check.DataCheck;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.objectstore.url.StoreUrl;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.repository.retention.RetentionPolicy;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
 import dev.rekindle.timetable.Timetable;
 import java.nio.file.Path;
 import java.time.Duration;

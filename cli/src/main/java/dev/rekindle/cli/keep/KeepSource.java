@@ -1,11 +1,11 @@
 package dev.rekindle.cli.keep;
 
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.backup.etcd.EtcdMember;
-import dev.rekindle.backup.etcd.MemberStatus;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Endpoint;
+import dev.rekindle.etcd.EtcdConnection;
+import dev.rekindle.etcd.EtcdException;
+import dev.rekindle.etcd.EtcdMember;
+import dev.rekindle.etcd.MemberStatus;
 import java.util.List;
 
 /**

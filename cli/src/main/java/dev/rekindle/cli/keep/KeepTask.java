@@ -1,10 +1,10 @@
 package dev.rekindle.cli.keep;
 
-import dev.rekindle.backup.node.AgentFiles;
-import dev.rekindle.backup.retention.RetentionPolicy;
+import dev.rekindle.backup.keep.AgentFiles;
 import dev.rekindle.cli.store.BackupJob;
 import dev.rekindle.cli.store.BackupOptionsMixin;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.repository.retention.RetentionPolicy;
 import dev.rekindle.timetable.Timetable;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.rekindle.cli.keep;
 
-import dev.rekindle.backup.log.RestoreWindow;
-import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.recorder.LogStatus;
+import dev.rekindle.repository.log.RestoreWindow;
+import dev.rekindle.repository.manifest.Manifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.rekindle.cli.keep;
 
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.etcd.EtcdException;
+import dev.rekindle.etcd.EtcdConnection;
+import dev.rekindle.etcd.EtcdException;
 import java.time.Duration;
 
 /**

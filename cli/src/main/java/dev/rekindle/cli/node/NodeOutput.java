@@ -5,7 +5,7 @@ import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.KeyValueList;
 import dev.rekindle.cli.terminal.Printable;
 import dev.rekindle.cli.terminal.TextOutput;
-import dev.rekindle.recovery.node.NodeOutcome;
+import dev.rekindle.node.NodeOutcome;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

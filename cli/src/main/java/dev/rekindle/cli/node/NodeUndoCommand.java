@@ -3,7 +3,7 @@ package dev.rekindle.cli.node;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
-import dev.rekindle.recovery.node.NodeCommands;
+import dev.rekindle.node.NodeCommands;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -2,9 +2,9 @@ package dev.rekindle.cli.node;
 
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.common.process.ExitCode;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.node.NodeUser;
+import dev.rekindle.node.NodeUser;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.etcd.Login;
-import dev.rekindle.backup.etcd.TlsFiles;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.PathConverter;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Endpoint;
+import dev.rekindle.etcd.Login;
+import dev.rekindle.etcd.TlsFiles;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.common.text.UserInput;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.recovery.lookup.Increments;
+import dev.rekindle.source.Increments;
 import picocli.CommandLine.Option;
 
 /** The options to use an etcd-druid full snapshot with or without its later delta snapshots. */

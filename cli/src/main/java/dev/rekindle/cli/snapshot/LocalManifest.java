@@ -1,12 +1,12 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.backup.manifest.Manifest;
-import dev.rekindle.backup.manifest.ManifestException;
-import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.localize.failure.Reason;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
+import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.manifest.ManifestException;
+import dev.rekindle.repository.manifest.ManifestJson;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
+import dev.rekindle.source.failure.ErrorReports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dev.rekindle.cli.snapshot;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.backup.manifest.ControlPlane;
-import dev.rekindle.backup.manifest.Manifest;
-import dev.rekindle.backup.manifest.Manifest.SeenMember;
 import dev.rekindle.cli.terminal.Elapsed;
 import dev.rekindle.cli.terminal.KeyValueList;
 import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.common.text.ByteSize;
+import dev.rekindle.repository.manifest.ControlPlane;
+import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.manifest.Manifest.SeenMember;
 import dev.rekindle.snapshot.KeyspaceRules;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.common.text.UserInput;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
+import dev.rekindle.source.failure.ErrorReport;
+import dev.rekindle.source.failure.ErrorReports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.cli.terminal.Console;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.lookup.TypedPoint;
+import dev.rekindle.source.TypedPoint;
+import dev.rekindle.source.failure.CommandFailedException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 

@@ -1,6 +1,5 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.backup.log.LogException;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.bbolt.SnapshotCorruptException.Kind;
 import dev.rekindle.cli.terminal.Console;
@@ -23,12 +22,13 @@ import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.restore.Restore;
 import dev.rekindle.localize.restore.RestoreResult;
 import dev.rekindle.localize.source.SnapshotSource;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
-import dev.rekindle.recovery.lookup.Replay;
+import dev.rekindle.repository.log.LogException;
 import dev.rekindle.snapshot.EtcdMinor;
 import dev.rekindle.snapshot.TrailerPolicy;
+import dev.rekindle.source.Replay;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
+import dev.rekindle.source.failure.ErrorReports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

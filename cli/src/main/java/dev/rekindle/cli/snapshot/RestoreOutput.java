@@ -13,7 +13,7 @@ import dev.rekindle.localize.request.Progress.Step;
 import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.restore.RestoreResult;
 import dev.rekindle.localize.restore.RestoreResult.Restored;
-import dev.rekindle.recovery.lookup.BuiltSnapshot;
+import dev.rekindle.source.BuiltSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

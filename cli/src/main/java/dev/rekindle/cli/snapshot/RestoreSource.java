@@ -5,8 +5,8 @@ import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.SnapshotSource;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.lookup.Stores;
+import dev.rekindle.source.Stores;
+import dev.rekindle.source.failure.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 

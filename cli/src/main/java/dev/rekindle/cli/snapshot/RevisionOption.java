@@ -1,8 +1,8 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
 import dev.rekindle.snapshot.SnapshotFile;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
 import picocli.CommandLine.Option;
 
 /** The {@code --rev} option. */

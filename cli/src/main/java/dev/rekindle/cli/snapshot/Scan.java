@@ -1,11 +1,10 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.backup.verify.DeepScan;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.SnapshotStream;
-import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.repository.verify.DeepScan;
 import dev.rekindle.snapshot.AlignedBuffers;
 import dev.rekindle.snapshot.KeyCounts;
 import dev.rekindle.snapshot.ScanOptions;
@@ -13,6 +12,7 @@ import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.SnapshotScanner;
 import dev.rekindle.snapshot.TrailerPolicy;
+import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,19 +1,19 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.backup.manifest.Manifest;
-import dev.rekindle.backup.manifest.Manifest.Difference;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.materialize.RestoredDatabase;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.manifest.Manifest.Difference;
 import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.KeyspaceRules;
 import dev.rekindle.snapshot.RevisionUnavailableException;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.Trailer;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.backup.BackupOptions;
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.etcd.Endpoint;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
 import java.util.List;
 import picocli.CommandLine.Option;
 

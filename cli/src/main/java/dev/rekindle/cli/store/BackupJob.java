@@ -1,8 +1,8 @@
 package dev.rekindle.cli.store;
 
 import dev.rekindle.backup.ControlPlaneSource;
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Endpoint;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Endpoint;
 import dev.rekindle.objectstore.url.StoreUrl;
 import java.util.List;
 import java.util.Optional;

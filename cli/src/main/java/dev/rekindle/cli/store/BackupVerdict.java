@@ -1,6 +1,6 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.backup.encoding.EncodingException;
+import dev.rekindle.repository.encoding.EncodingException;
 import dev.rekindle.snapshot.KeyspaceRules;
 
 /** The result of {@code verify} for one backup. */

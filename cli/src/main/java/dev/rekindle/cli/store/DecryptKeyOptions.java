@@ -1,8 +1,8 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.backup.encoding.DataKey;
-import dev.rekindle.backup.manifest.Manifest;
-import dev.rekindle.recovery.lookup.KeyFiles;
+import dev.rekindle.repository.encoding.DataKey;
+import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.source.KeyFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,17 +1,17 @@
 package dev.rekindle.cli.store;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.backup.encoding.PrivateKeys;
-import dev.rekindle.backup.manifest.SigningKeys;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.common.keys.KeyFileWriter;
 import dev.rekindle.common.process.ExitCode;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
+import dev.rekindle.repository.encoding.PrivateKeys;
+import dev.rekindle.repository.manifest.SigningKeys;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
+import dev.rekindle.source.failure.ErrorReports;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;

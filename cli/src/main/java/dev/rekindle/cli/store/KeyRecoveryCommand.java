@@ -1,7 +1,6 @@
 package dev.rekindle.cli.store;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.backup.encoding.PrivateKeys;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
@@ -9,8 +8,9 @@ import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.common.keys.RecoveryFile;
 import dev.rekindle.common.text.UserInput;
 import dev.rekindle.objectstore.url.StoreUrl;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.lookup.KeyFiles;
+import dev.rekindle.repository.encoding.PrivateKeys;
+import dev.rekindle.source.KeyFiles;
+import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

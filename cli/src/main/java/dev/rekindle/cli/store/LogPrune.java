@@ -1,17 +1,17 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.backup.catalogue.Catalogue;
-import dev.rekindle.backup.catalogue.CatalogueEntry;
-import dev.rekindle.backup.log.ChangeLog;
-import dev.rekindle.backup.log.ListedSegment;
-import dev.rekindle.backup.log.LogIndex;
-import dev.rekindle.backup.log.LogRetention;
 import dev.rekindle.backup.recorder.RecorderOptions;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.repository.catalogue.Catalogue;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
+import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.repository.log.ListedSegment;
+import dev.rekindle.repository.log.LogIndex;
+import dev.rekindle.repository.log.LogRetention;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

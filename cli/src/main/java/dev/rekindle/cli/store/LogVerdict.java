@@ -1,16 +1,16 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.backup.BackupKeys;
-import dev.rekindle.backup.catalogue.Catalogue;
-import dev.rekindle.backup.encoding.EncodingException;
-import dev.rekindle.backup.log.ChangeLog;
-import dev.rekindle.backup.log.LogCheck;
-import dev.rekindle.backup.log.LogException;
-import dev.rekindle.backup.log.LogIndex;
-import dev.rekindle.backup.log.RestoreWindow;
-import dev.rekindle.backup.log.SegmentRun;
 import dev.rekindle.cli.store.BackupVerdict.Validity;
 import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.Catalogue;
+import dev.rekindle.repository.encoding.EncodingException;
+import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.repository.log.LogCheck;
+import dev.rekindle.repository.log.LogException;
+import dev.rekindle.repository.log.LogIndex;
+import dev.rekindle.repository.log.RestoreWindow;
+import dev.rekindle.repository.log.SegmentRun;
 import java.io.IOException;
 import java.util.List;
 

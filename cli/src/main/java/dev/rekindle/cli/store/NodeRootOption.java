@@ -1,7 +1,7 @@
 package dev.rekindle.cli.store;
 
 import dev.rekindle.cli.terminal.Console;
-import dev.rekindle.recovery.controlplane.NodeRoot;
+import dev.rekindle.node.controlplane.NodeRoot;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -1,6 +1,5 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.cli.snapshot.IncrementsOption;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.localize.decode.UnpackedSource;
@@ -8,11 +7,12 @@ import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.url.StoreUrl;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.lookup.Increments;
-import dev.rekindle.recovery.lookup.Stores;
-import dev.rekindle.recovery.lookup.TicketSource;
+import dev.rekindle.repository.catalogue.CatalogueReader;
+import dev.rekindle.source.Increments;
+import dev.rekindle.source.Stores;
+import dev.rekindle.source.TicketSource;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;

@@ -1,9 +1,5 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.backup.BackupKeys;
-import dev.rekindle.backup.catalogue.BackupState;
-import dev.rekindle.backup.catalogue.CatalogueEntry;
-import dev.rekindle.backup.catalogue.OtherTool;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.cli.store.BackupVerdict.Validity;
 import dev.rekindle.cli.terminal.Console;
@@ -14,10 +10,14 @@ import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.SnapshotStream;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;
-import dev.rekindle.recovery.lookup.TicketSource;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.BackupState;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
+import dev.rekindle.repository.catalogue.OtherTool;
 import dev.rekindle.snapshot.ScanOptions;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.SnapshotScanner;
+import dev.rekindle.source.TicketSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

@@ -1,18 +1,18 @@
 package dev.rekindle.cli.store;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.backup.catalogue.CatalogueEntry;
-import dev.rekindle.backup.retention.Decision;
-import dev.rekindle.backup.retention.PruneOutcome;
-import dev.rekindle.backup.retention.PruneReport;
-import dev.rekindle.backup.retention.PruneReport.Pruned;
-import dev.rekindle.backup.retention.RetentionPlan;
-import dev.rekindle.backup.retention.RetentionPlan.PlannedEntry;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Table;
 import dev.rekindle.cli.terminal.Table.Column;
 import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.common.text.ByteSize;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
+import dev.rekindle.repository.retention.Decision;
+import dev.rekindle.repository.retention.PruneOutcome;
+import dev.rekindle.repository.retention.PruneReport;
+import dev.rekindle.repository.retention.PruneReport.Pruned;
+import dev.rekindle.repository.retention.RetentionPlan;
+import dev.rekindle.repository.retention.RetentionPlan.PlannedEntry;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.backup.retention.RetentionPolicy;
-import dev.rekindle.backup.retention.RetentionPolicy.Guards;
-import dev.rekindle.backup.retention.RetentionPolicy.Keep;
-import dev.rekindle.backup.retention.RetentionPolicy.Limits;
 import dev.rekindle.cli.snapshot.AgeConverter;
 import dev.rekindle.cli.snapshot.TimeConverter;
 import dev.rekindle.cli.terminal.SizeConverter;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.repository.retention.RetentionPolicy;
+import dev.rekindle.repository.retention.RetentionPolicy.Guards;
+import dev.rekindle.repository.retention.RetentionPolicy.Keep;
+import dev.rekindle.repository.retention.RetentionPolicy.Limits;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

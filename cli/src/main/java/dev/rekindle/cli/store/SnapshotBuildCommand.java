@@ -1,7 +1,6 @@
 package dev.rekindle.cli.store;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.backup.log.RestorePoint;
 import dev.rekindle.cli.snapshot.IncrementsOption;
 import dev.rekindle.cli.snapshot.PointOptions;
 import dev.rekindle.cli.terminal.CommandOutput;
@@ -15,13 +14,14 @@ import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.objectstore.url.StoreUrl;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.lookup.BuildDirectory;
-import dev.rekindle.recovery.lookup.BuiltSnapshot;
-import dev.rekindle.recovery.lookup.Replay;
-import dev.rekindle.recovery.lookup.TypedPoint;
+import dev.rekindle.repository.log.RestorePoint;
 import dev.rekindle.snapshot.SnapshotReport;
+import dev.rekindle.source.BuildDirectory;
+import dev.rekindle.source.BuiltSnapshot;
+import dev.rekindle.source.Replay;
+import dev.rekindle.source.TypedPoint;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -3,8 +3,8 @@ package dev.rekindle.cli.store;
 import dev.rekindle.cli.failure.CommandHints;
 import dev.rekindle.cli.terminal.PathConverter;
 import dev.rekindle.objectstore.url.StoreUrl;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.lookup.Stores;
+import dev.rekindle.source.Stores;
+import dev.rekindle.source.failure.CommandFailedException;
 
 /** Parses and opens store URLs from the command line. */
 public final class StoreArgument {

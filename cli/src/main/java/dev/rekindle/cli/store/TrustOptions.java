@@ -1,7 +1,7 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.backup.manifest.ManifestVerifier;
-import dev.rekindle.recovery.lookup.KeyFiles;
+import dev.rekindle.repository.manifest.ManifestVerifier;
+import dev.rekindle.source.KeyFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -12,7 +12,7 @@ import dev.rekindle.cli.terminal.OutputOptions.Detail;
 import dev.rekindle.cli.terminal.OutputOptions.ProgressMode;
 import dev.rekindle.cli.terminal.ProgressBar.ProgressStyle;
 import dev.rekindle.common.text.UserInput;
-import dev.rekindle.recovery.lookup.Caller;
+import dev.rekindle.source.Caller;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.FilterOutputStream;

@@ -3,8 +3,8 @@ package dev.rekindle.cli.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rekindle.backup.drill.DataCheck;
-import dev.rekindle.recovery.failure.CommandFailedException;
+import dev.rekindle.drill.check.DataCheck;
+import dev.rekindle.source.failure.CommandFailedException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

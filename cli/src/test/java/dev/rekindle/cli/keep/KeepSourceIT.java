@@ -2,9 +2,9 @@ package dev.rekindle.cli.keep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.etcd.EtcdException;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Endpoint;
+import dev.rekindle.etcd.EtcdException;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;

@@ -3,8 +3,8 @@ package dev.rekindle.cli.keep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Endpoint;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Endpoint;
 import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdBinary;
 import dev.rekindle.testing.EtcdProcess;

@@ -2,8 +2,8 @@ package dev.rekindle.controller.backup;
 
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.Verification;
-import dev.rekindle.backup.catalogue.SuspectMark;
 import dev.rekindle.controller.kube.PagedList;
+import dev.rekindle.repository.catalogue.SuspectMark;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.rekindle.controller.discovery;
 
-import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.controller.discovery.DiscoveryScan.SkipMessages;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.repository.BackupKeys;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

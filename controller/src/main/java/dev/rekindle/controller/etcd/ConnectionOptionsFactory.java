@@ -2,13 +2,13 @@ package dev.rekindle.controller.etcd;
 
 import dev.rekindle.api.EtcdAuth;
 import dev.rekindle.api.EtcdTls;
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Login;
-import dev.rekindle.backup.etcd.TlsFiles;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.kube.Secrets.SecretValues;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Login;
+import dev.rekindle.etcd.TlsFiles;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package dev.rekindle.controller.etcd;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.etcd.Endpoint.Scheme;
+import dev.rekindle.etcd.Endpoint;
+import dev.rekindle.etcd.Endpoint.Scheme;
 import dev.rekindle.snapshot.EtcdFlags;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;

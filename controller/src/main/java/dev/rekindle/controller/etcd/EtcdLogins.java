@@ -1,9 +1,9 @@
 package dev.rekindle.controller.etcd;
 
-import dev.rekindle.backup.etcd.Login;
 import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.kube.Secrets.SecretValues;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.etcd.Login;
 import io.fabric8.kubernetes.api.model.EnvFromSource;
 import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;

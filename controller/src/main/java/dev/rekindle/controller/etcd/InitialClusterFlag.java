@@ -1,6 +1,6 @@
 package dev.rekindle.controller.etcd;
 
-import dev.rekindle.backup.etcd.MemberList;
+import dev.rekindle.etcd.MemberList;
 import java.util.stream.Collectors;
 
 /**

@@ -1,10 +1,10 @@
 package dev.rekindle.controller.node;
 
 import dev.rekindle.api.Reason;
-import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.repository.manifest.ManifestSigner;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.util.Optional;

@@ -2,15 +2,15 @@ package dev.rekindle.controller.node;
 
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
-import dev.rekindle.backup.catalogue.CatalogueEntry;
-import dev.rekindle.backup.node.AgentFiles;
-import dev.rekindle.backup.node.KeepPlan;
+import dev.rekindle.backup.keep.AgentFiles;
+import dev.rekindle.backup.keep.KeepPlan;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.StatusWriter;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.file.FileStore;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Files;

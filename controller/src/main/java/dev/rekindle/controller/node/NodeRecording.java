@@ -5,7 +5,7 @@ import dev.rekindle.api.ConditionStatus;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.schedule.ContinuousReport;
 import dev.rekindle.api.schedule.NodeStanding;
-import dev.rekindle.backup.node.KeepReport;
+import dev.rekindle.backup.keep.KeepReport;
 import dev.rekindle.controller.continuous.ContinuousReports;
 import dev.rekindle.controller.status.Conditions;
 import io.soabase.recordbuilder.core.RecordBuilder;

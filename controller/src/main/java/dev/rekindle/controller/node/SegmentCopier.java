@@ -1,16 +1,16 @@
 package dev.rekindle.controller.node;
 
 import dev.rekindle.api.Reason;
-import dev.rekindle.backup.log.ChangeLog;
-import dev.rekindle.backup.log.ListedSegment;
-import dev.rekindle.backup.log.LogCopy;
-import dev.rekindle.backup.log.SegmentId;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.repository.log.ListedSegment;
+import dev.rekindle.repository.log.LogCopy;
+import dev.rekindle.repository.log.SegmentId;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.api.schedule.Retention;
 import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.api.schema.SizeText;
-import dev.rekindle.backup.retention.RetentionPolicy;
+import dev.rekindle.repository.retention.RetentionPolicy;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

@@ -1,15 +1,15 @@
 package dev.rekindle.controller.status;
 
 import dev.rekindle.api.Reason;
-import dev.rekindle.backup.BackupException;
-import dev.rekindle.backup.copy.CopyException;
-import dev.rekindle.backup.encoding.EncodingException;
-import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.backup.log.LogException;
-import dev.rekindle.backup.manifest.ManifestException;
 import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.etcd.EtcdException;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.net.ForbiddenAddressException;
+import dev.rekindle.repository.BackupException;
+import dev.rekindle.repository.copy.CopyException;
+import dev.rekindle.repository.encoding.EncodingException;
+import dev.rekindle.repository.log.LogException;
+import dev.rekindle.repository.manifest.ManifestException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.net.HttpURLConnection;

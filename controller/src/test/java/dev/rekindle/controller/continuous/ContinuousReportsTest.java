@@ -3,8 +3,8 @@ package dev.rekindle.controller.continuous;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.schedule.ContinuousReport;
-import dev.rekindle.backup.log.RestoreWindow;
 import dev.rekindle.backup.recorder.LogStatus;
+import dev.rekindle.repository.log.RestoreWindow;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.rekindle.controller.lineage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.backup.lineage.RestoredClusters;
+import dev.rekindle.repository.history.RestoredClusters;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Set;
 import java.util.stream.Stream;

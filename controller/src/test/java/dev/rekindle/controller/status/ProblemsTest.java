@@ -3,8 +3,8 @@ package dev.rekindle.controller.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.Reason;
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.etcd.EtcdException;
+import dev.rekindle.etcd.Endpoint;
+import dev.rekindle.etcd.EtcdException;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;

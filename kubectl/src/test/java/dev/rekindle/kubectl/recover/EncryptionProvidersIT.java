@@ -3,7 +3,7 @@ package dev.rekindle.kubectl.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.rekindle.recovery.controlplane.EncryptionConfig;
+import dev.rekindle.node.controlplane.EncryptionConfig;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;

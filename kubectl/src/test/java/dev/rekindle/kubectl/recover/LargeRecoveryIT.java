@@ -3,10 +3,10 @@ package dev.rekindle.kubectl.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.etcd.KvOperation;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Endpoint;
+import dev.rekindle.etcd.EtcdConnection;
+import dev.rekindle.etcd.KvOperation;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.EtcdProcess;

@@ -3,7 +3,7 @@ package dev.rekindle.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rekindle.backup.manifest.ManifestJson;
+import dev.rekindle.repository.manifest.ManifestJson;
 import dev.rekindle.testing.CommandResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

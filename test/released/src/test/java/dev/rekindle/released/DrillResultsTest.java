@@ -3,12 +3,12 @@ package dev.rekindle.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rekindle.backup.drill.DrillStepResult;
-import dev.rekindle.backup.manifest.ManifestVerifier;
-import dev.rekindle.backup.manifest.SignatureCheck;
-import dev.rekindle.backup.node.AgentFiles;
-import dev.rekindle.backup.node.KeptDrills;
+import dev.rekindle.backup.keep.AgentFiles;
+import dev.rekindle.backup.keep.KeptDrills;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.drill.check.DrillStepResult;
+import dev.rekindle.repository.manifest.ManifestVerifier;
+import dev.rekindle.repository.manifest.SignatureCheck;
 import dev.rekindle.testing.CommandResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

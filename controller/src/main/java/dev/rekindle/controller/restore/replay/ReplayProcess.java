@@ -4,8 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.backup.manifest.Manifest;
-import dev.rekindle.backup.replay.ReplayResult;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.kube.Install;
@@ -15,6 +13,8 @@ import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
+import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.replay.ReplayResult;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

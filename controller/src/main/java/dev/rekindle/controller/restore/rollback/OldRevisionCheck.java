@@ -2,14 +2,14 @@ package dev.rekindle.controller.restore.rollback;
 
 import com.google.protobuf.ByteString;
 import dev.rekindle.api.restore.AftermathReport;
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.backup.etcd.RangeQuery;
 import dev.rekindle.common.ticket.OutputLine.NumberField;
 import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.controller.restore.state.MemberConnector;
 import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.etcd.EtcdConnection;
+import dev.rekindle.etcd.EtcdException;
+import dev.rekindle.etcd.RangeQuery;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
 

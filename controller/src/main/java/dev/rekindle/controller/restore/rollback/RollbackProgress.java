@@ -1,8 +1,6 @@
 package dev.rekindle.controller.restore.rollback;
 
 import dev.rekindle.api.restore.RestoredMember;
-import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.controller.restore.state.MemberConnector;
 import dev.rekindle.controller.restore.state.MemberPodState;
 import dev.rekindle.controller.restore.state.MemberPodState.MemberState;
@@ -14,6 +12,8 @@ import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
 import dev.rekindle.controller.restore.target.ObservedTarget.PodManagement;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.StatusText;
+import dev.rekindle.etcd.EtcdException;
+import dev.rekindle.etcd.MemberStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,9 +6,9 @@ import dev.rekindle.api.backup.CopyReport;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.ManifestNeed;
-import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
 import java.util.List;
 import java.util.Optional;
 

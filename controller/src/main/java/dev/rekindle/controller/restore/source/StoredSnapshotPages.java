@@ -1,10 +1,5 @@
 package dev.rekindle.controller.restore.source;
 
-import dev.rekindle.backup.encoding.DataKey;
-import dev.rekindle.backup.encoding.Decoding;
-import dev.rekindle.backup.encoding.DecryptedSource;
-import dev.rekindle.backup.manifest.Manifest;
-import dev.rekindle.backup.manifest.StoredEncoding;
 import dev.rekindle.bbolt.MetaPages;
 import dev.rekindle.bbolt.PositionalSource;
 import dev.rekindle.bbolt.SnapshotCorruptException;
@@ -14,6 +9,11 @@ import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectVersion;
+import dev.rekindle.repository.encoding.DataKey;
+import dev.rekindle.repository.encoding.Decoding;
+import dev.rekindle.repository.encoding.DecryptedSource;
+import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.manifest.StoredEncoding;
 import dev.rekindle.snapshot.StreamedPages;
 import dev.rekindle.snapshot.packed.UnpackedStream;
 import java.io.FilterInputStream;

@@ -2,12 +2,12 @@ package dev.rekindle.controller.restore.state;
 
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestoreTarget;
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.controller.etcd.PodMemberResolver;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.etcd.EtcdConnection;
+import dev.rekindle.etcd.EtcdException;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.file.Path;
 

@@ -1,7 +1,7 @@
 package dev.rekindle.controller.restore.state;
 
-import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.etcd.EtcdException;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import java.time.Duration;

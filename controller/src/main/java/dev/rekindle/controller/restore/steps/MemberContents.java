@@ -1,13 +1,13 @@
 package dev.rekindle.controller.restore.steps;
 
 import dev.rekindle.backup.BackupOptions;
-import dev.rekindle.backup.etcd.EtcdConnection;
-import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.backup.etcd.HashKvAnswer;
-import dev.rekindle.backup.etcd.MemberStatus;
-import dev.rekindle.backup.etcd.StreamLimits;
 import dev.rekindle.backup.member.MemberScan;
 import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification.Hash;
+import dev.rekindle.etcd.EtcdConnection;
+import dev.rekindle.etcd.EtcdException;
+import dev.rekindle.etcd.HashKvAnswer;
+import dev.rekindle.etcd.MemberStatus;
+import dev.rekindle.etcd.StreamLimits;
 import dev.rekindle.snapshot.RowChecksums;
 import java.time.Duration;
 import java.util.Optional;

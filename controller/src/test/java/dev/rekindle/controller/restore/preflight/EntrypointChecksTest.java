@@ -2,11 +2,11 @@ package dev.rekindle.controller.restore.preflight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.backup.etcd.EtcdMember;
-import dev.rekindle.backup.etcd.MemberList;
 import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.etcd.EtcdMember;
+import dev.rekindle.etcd.MemberList;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.rekindle.api.destination.EtcdBackupDestinationSpec;
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.backup.BackupKeys;
-import dev.rekindle.backup.encoding.TicketValues;
 import dev.rekindle.cli.Rekindle;
 import dev.rekindle.cli.terminal.Streams;
 import dev.rekindle.cli.terminal.Streams.Screen;
@@ -18,6 +16,8 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.encoding.TicketValues;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.EtcdProcess;

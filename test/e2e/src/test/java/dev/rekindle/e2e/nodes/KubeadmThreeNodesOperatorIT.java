@@ -5,9 +5,9 @@ import static dev.rekindle.e2e.nodes.KubeadmCluster.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.e2e.restore.HowTo;
 import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.RunningCommand;

@@ -1,5 +1,0 @@
-/** Verified copies of backups between stores. See {@link dev.rekindle.backup.copy.BackupCopy}. */
-@NullMarked
-package dev.rekindle.backup.copy;
-
-import org.jspecify.annotations.NullMarked;

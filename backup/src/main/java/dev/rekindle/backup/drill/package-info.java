@@ -1,5 +1,0 @@
-/** What the drills of the command line and of the controller share. */
-@NullMarked
-package dev.rekindle.backup.drill;
-
-import org.jspecify.annotations.NullMarked;

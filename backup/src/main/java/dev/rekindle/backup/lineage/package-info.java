@@ -1,5 +1,0 @@
-/** Compares revisions and cluster IDs to detect when the newest backup may not be the one that the user wants. */
-@NullMarked
-package dev.rekindle.backup.lineage;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-package dev.rekindle.backup.log;
-
-import dev.rekindle.objectstore.StoredObject;
-
-/** A segment as a listing shows it. */
-public record ListedSegment(SegmentId id, StoredObject object) {}

@@ -1,5 +1,0 @@
-/** The change log of a continuous backup: its format, what it can restore, its retention and its copies. */
-@NullMarked
-package dev.rekindle.backup.log;
-
-import org.jspecify.annotations.NullMarked;

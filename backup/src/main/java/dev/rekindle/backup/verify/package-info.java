@@ -1,5 +1,0 @@
-/** Verifies a stored backup, for the command line and the controller. */
-@NullMarked
-package dev.rekindle.backup.verify;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.rekindle.backup.catalogue;
-
-import org.jspecify.annotations.NullMarked;

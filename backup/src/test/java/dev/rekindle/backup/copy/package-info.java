@@ -1,4 +1,0 @@
-@NullMarked
-package dev.rekindle.backup.copy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.rekindle.backup.drill;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.rekindle.backup.encoding;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.backup.keep;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.rekindle.backup.lineage;
-
-import org.jspecify.annotations.NullMarked;

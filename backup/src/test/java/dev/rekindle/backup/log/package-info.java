@@ -1,4 +1,0 @@
-@NullMarked
-package dev.rekindle.backup.log;
-
-import org.jspecify.annotations.NullMarked;

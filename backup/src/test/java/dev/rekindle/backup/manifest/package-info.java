@@ -1,5 +1,0 @@
-/** Tests of the manifest format and signatures, without a server. */
-@NullMarked
-package dev.rekindle.backup.manifest;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.rekindle.backup.node;
-
-import org.jspecify.annotations.NullMarked;

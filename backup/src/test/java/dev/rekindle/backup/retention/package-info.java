@@ -1,4 +1,0 @@
-@NullMarked
-package dev.rekindle.backup.retention;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.drill.check;
+
+import org.jspecify.annotations.NullMarked;

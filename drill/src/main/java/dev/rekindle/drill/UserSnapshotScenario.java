@@ -1,0 +1,269 @@
+package dev.rekindle.drill;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.rekindle.drill.check.CheckFailedException;
+import dev.rekindle.drill.check.DamageResult;
+import dev.rekindle.drill.check.Fact;
+import dev.rekindle.drill.check.ServingChecks;
+import dev.rekindle.etcd.EtcdException;
+import dev.rekindle.etcd.TlsFiles;
+import dev.rekindle.localize.request.Expectations;
+import dev.rekindle.node.controlplane.Distribution;
+import dev.rekindle.node.controlplane.NodePrograms;
+import dev.rekindle.node.controlplane.StaticPod;
+import dev.rekindle.repository.manifest.ControlPlane;
+import dev.rekindle.snapshot.HashKv;
+import dev.rekindle.snapshot.Row;
+import dev.rekindle.snapshot.SnapshotFile;
+import dev.rekindle.snapshot.SnapshotReport;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.foreign.ValueLayout;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * Tests a user's snapshot: restores it to a temporary etcd, compares every key, and checks that damaged copies are
+ * refused.
+ */
+public final class UserSnapshotScenario implements DrillScenario {
+    private final UserSnapshot snapshot;
+    private final Path dir;
+    private final DrillOptions options;
+    private final TlsFiles tls;
+    private final RestoreRunner runner;
+    private final DrillSnapshots snapshots;
+    private final List<DamageResult> refusals = new ArrayList<>();
+    private final DrillMeasurements measurements = new DrillMeasurements();
+
+    private Optional<SnapshotReport> report = Optional.empty();
+    private Optional<TemporaryEtcd> running = Optional.empty();
+
+    /**
+     * @param snapshot closed with this scenario
+     * @param dir the working directory, with space for four copies; deleted on close
+     */
+    public UserSnapshotScenario(Path binary, UserSnapshot snapshot, Path dir, DrillOptions options, String toolVersion)
+            throws IOException {
+        this.snapshot = snapshot;
+        this.dir = dir;
+        this.options = options;
+        this.tls = LoopbackCertificate.create(dir);
+        this.runner = new RestoreRunner(
+                binary,
+                dir,
+                TemporaryEtcd.LONG_TIMEOUTS.withLogin(options.login()).withTls(tls));
+        this.snapshots = new DrillSnapshots(dir, toolVersion);
+    }
+
+    @Override
+    public String subject() {
+        return snapshot.subject();
+    }
+
+    @Override
+    public List<DrillStep> steps() {
+        List<DrillStep> steps = new ArrayList<>(snapshot.lookupSteps());
+        steps.addAll(List.of(
+                new DrillStep(snapshot.scanClaim(), this::scan),
+                new DrillStep(snapshot.restoreClaim(), this::restore),
+                new DrillStep("a real etcd boots from it", this::boot),
+                new DrillStep(ServingChecks.WRITES, this::verifyWrites),
+                unlessBrief("every key is equal: value, revisions, version and lease", this::verifyKeys),
+                new DrillStep("HashKV is equal", this::hashKv),
+                new DrillStep(
+                        ServingChecks.NO_ALARM,
+                        () -> RestoredEtcdChecks.require(ServingChecks.alarms(etcd().connection())))));
+        options.checks()
+                .forEach(check -> steps.add(new DrillStep(
+                        check.claim(),
+                        () -> RestoredEtcdChecks.require(
+                                check.verify(etcd().connection().kv(), scanned().bootRevision())))));
+        steps.add(new DrillStep(
+                "an API server starts on it with the backup's keys, and reads its Secrets",
+                this::startApiServer,
+                DrillStep.When.AFTER_SUCCESS,
+                () -> ofControlPlane().isPresent() && whyNoApiServer().isEmpty()));
+        steps.add(unlessBrief("a second run changes nothing, and another restore is refused", this::restoreAgain));
+        steps.add(unlessBrief("damaged and wrong snapshots are refused, and leave nothing behind", this::refuseDamage));
+        return steps;
+    }
+
+    private DrillStep unlessBrief(String claim, DrillStep.Action action) {
+        return new DrillStep(claim, action, DrillStep.When.AFTER_SUCCESS, () -> !options.isBrief());
+    }
+
+    private List<Fact> scan() throws Exception {
+        snapshot.identity().forEach(fact -> measurements.identify(fact.name(), fact.value()));
+        SnapshotReport scanned = snapshot.scan();
+        report = Optional.of(scanned);
+        if (scanned.authEnabled() && options.login().isEmpty()) {
+            throw new CheckFailedException("this snapshot has authentication enabled, so comparing its keys requires"
+                    + " a login; pass --user root");
+        }
+        return measurements.identify(scanned);
+    }
+
+    private List<Fact> restore() throws Exception {
+        measurements.startRecoveryTimer();
+        long before = System.nanoTime();
+        runner.restore("drill-1", snapshot.restoreInput(), restored(), OptionalLong.empty());
+        return List.of(new Fact("rate", ReportNumbers.rate(scanned().size(), System.nanoTime() - before)));
+    }
+
+    private List<Fact> boot() throws IOException, InterruptedException {
+        TemporaryEtcd etcd = runner.boot(restored());
+        running = Optional.of(etcd);
+        String version = etcd.connection().maintenance().status().version();
+        measurements.identify("etcd", version);
+        return List.of(new Fact("etcd", version));
+    }
+
+    private List<Fact> verifyWrites() throws EtcdException {
+        List<Fact> facts = RestoredEtcdChecks.verifyWrites(etcd().connection());
+        measurements.stopRecoveryTimer();
+        return facts;
+    }
+
+    private List<Fact> verifyKeys() throws IOException, CheckFailedException {
+        try (SnapshotFile file = SnapshotFile.open(snapshot.file())) {
+            var expected = file.list(new byte[0]).stream()
+                    .map(row -> digest(file, row))
+                    .iterator();
+            long equal = DrillKeyComparison.verify(
+                    expected, etcd().connection().kv(), scanned().bootRevision());
+            measurements.recordEqualKeys(equal);
+            return List.of(new Fact("keys compared", ReportNumbers.count(equal)));
+        }
+    }
+
+    /** Reads one value at a time, as the comparison needs it. */
+    private static KeyDigest digest(SnapshotFile file, Row row) {
+        try {
+            ByteString key = UnsafeByteOperations.unsafeWrap(row.keyBytes());
+            byte[] value = file.value(row).toArray(ValueLayout.JAVA_BYTE);
+            return KeyDigest.of(key, value, row.createRevision(), row.revision().main(), row.version(), row.lease());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private List<Fact> hashKv() throws Exception {
+        try (SnapshotFile file = SnapshotFile.open(snapshot.file())) {
+            HashKv hash = file.hashKv(SnapshotFile.CURRENT);
+            measurements.identify("HashKV", hash.hash() + " at revision " + ReportNumbers.count(hash.revision()));
+            return RestoredEtcdChecks.verifyHashKv(
+                    etcd().connection(), hash.revision(), hash.compactRevision(), hash.hash());
+        }
+    }
+
+    private Optional<UserBackup> ofControlPlane() {
+        return snapshot instanceof UserBackup stored
+                        && stored.backup()
+                                .flatMap(found -> found.manifest().controlPlane())
+                                .isPresent()
+                ? Optional.of(stored)
+                : Optional.empty();
+    }
+
+    /** Returns why a control plane's backup is drilled without an API server. */
+    public Optional<String> whyNoApiServer() {
+        return ofControlPlane().flatMap(UserBackup::backup).map(found -> {
+            ControlPlane plane = found.manifest().controlPlane().orElseThrow();
+            if (!found.entry().hasFiles()) {
+                return "the backup lacks the node's files";
+            }
+            if (Stream.of(Distribution.K3S, Distribution.RKE2)
+                            .anyMatch(one -> one.toString().equals(plane.distribution()))
+                    && !plane.encryptionKeys().equals(Optional.of(List.of()))) {
+                return "only " + plane.distribution() + " can unpack its encryption keys";
+            }
+            return options.apiServer()
+                            .or(() -> new NodePrograms(options.node()).find(StaticPod.API_SERVER))
+                            .isEmpty()
+                    ? "this machine has no kube-apiserver"
+                    : null;
+        });
+    }
+
+    private List<Fact> startApiServer() throws Exception {
+        UserBackup backup = ofControlPlane().orElseThrow();
+        Path program = options.apiServer().isPresent()
+                ? options.apiServer().get()
+                : new NodePrograms(options.node())
+                        .copy(StaticPod.API_SERVER, dir)
+                        .orElseThrow(() -> new IOException("the node's API server has stopped; try again"));
+        return new ApiServerTrial(
+                        program,
+                        backup.files(),
+                        backup.backup().orElseThrow().manifest().controlPlane().orElseThrow(),
+                        options.node(),
+                        dir)
+                .run(etcd(), tls);
+    }
+
+    /** Returns the time from the start of the restore to the first write. */
+    public Optional<Duration> recoveryTime() {
+        return measurements.recovery();
+    }
+
+    private List<Fact> restoreAgain() throws Exception {
+        etcd().close();
+        running = Optional.empty();
+        List<Fact> facts = runner.restoreAgain("drill-1", snapshot.restoreInput(), restored());
+        DrillFiles.delete(restored());
+        return facts;
+    }
+
+    private List<Fact> refuseDamage() throws Exception {
+        Path foreign = snapshots.ofAnotherCluster(runner);
+        Expectations manifest = DrillSnapshots.expectations(scanned());
+        Expectations cluster = DrillSnapshots.clusterOnly(scanned());
+        try (var kit = new FileDamageCases(snapshot.file(), dir, manifest, cluster, foreign, foreign)) {
+            return DamageChecks.runAll(kit.all(), runner, refusals);
+        }
+    }
+
+    @Override
+    public List<DamageResult> refusals() {
+        return refusals;
+    }
+
+    @Override
+    public List<Fact> headlines() {
+        var facts =
+                new ArrayList<>(options.isBrief() ? measurements.briefHeadlines() : measurements.headlines(refusals));
+        whyNoApiServer().ifPresent(why -> facts.add(new Fact("API server (" + why + ")", "not checked")));
+        return facts;
+    }
+
+    @Override
+    public List<Fact> identity() {
+        return measurements.identity();
+    }
+
+    private SnapshotReport scanned() {
+        return report.orElseThrow();
+    }
+
+    private TemporaryEtcd etcd() {
+        return running.orElseThrow();
+    }
+
+    private Path restored() {
+        return dir.resolve("restored");
+    }
+
+    @Override
+    public void close() {
+        running.ifPresent(TemporaryEtcd::close);
+        snapshot.close();
+        DrillFiles.delete(dir);
+    }
+}

@@ -1,0 +1,74 @@
+package dev.rekindle.node;
+
+import dev.rekindle.localize.datadir.TargetCheck;
+import dev.rekindle.localize.disk.PosixDisk;
+import dev.rekindle.localize.failure.RestoreException;
+import dev.rekindle.localize.request.Content;
+import dev.rekindle.localize.request.Progress;
+import dev.rekindle.localize.request.RestoreRequest;
+import dev.rekindle.localize.restore.Restore;
+import dev.rekindle.localize.restore.RestoreResult;
+import dev.rekindle.source.failure.CommandFailedException;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** Replaces this node's data: it stages and verifies the new member, asks, and only then stops anything. */
+record MemberReplacer(Session session, Machine machine, Journal journal) {
+    /** The last steps before the control plane stops. Returns false after a dry run. */
+    interface Approval {
+        boolean run(Path stagedDatabase) throws IOException, CommandFailedException, InterruptedException;
+    }
+
+    /** Carries a refusal, or the end of a dry run, through the restore engine, which then deletes what it has staged. */
+    private static final class NotApprovedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        NotApprovedException(@Nullable CommandFailedException refusal) {
+            super(refusal);
+        }
+    }
+
+    /** Returns false after a dry run. */
+    boolean replace(Content content, Approval approval)
+            throws IOException, RestoreException, CommandFailedException, InterruptedException {
+        Path _ = session.program("systemctl");
+        var check = new TargetCheck() {
+            @Override
+            public void run() {
+                // The settings are etcd's own, so they cannot differ from it.
+            }
+
+            @Override
+            public boolean stopsEtcd() {
+                return true;
+            }
+
+            @Override
+            public void staged(Path database) throws IOException, InterruptedException {
+                try {
+                    if (!approval.run(database)) {
+                        throw new NotApprovedException(null);
+                    }
+                    session.state().write(journal);
+                    new Components(session).stop(machine.target());
+                } catch (CommandFailedException e) {
+                    throw new NotApprovedException(e);
+                }
+            }
+        };
+        try {
+            RestoreResult _ = Restore.run(
+                    new RestoreRequest(journal.token(), machine.target(), content),
+                    new PosixDisk(),
+                    Progress.SILENT,
+                    check);
+            return true;
+        } catch (NotApprovedException e) {
+            if (e.getCause() instanceof CommandFailedException refusal) {
+                throw refusal;
+            }
+            return false;
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package dev.rekindle.node;
+
+import dev.rekindle.common.keys.RecoveryFile;
+import dev.rekindle.common.text.ShellWord;
+import dev.rekindle.source.KeyFiles;
+import dev.rekindle.source.TypedPoint;
+import dev.rekindle.source.failure.CommandFailedException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * What the user asks of a node. A journal stores it, so all paths are absolute.
+ *
+ * @param from the store URL of a backup, or of a directory for its newest; by default the recovery file's, or the node's own
+ * @param join the ticket that the first node has printed
+ * @param onlyThisNode whether the other members are given up
+ * @param name of a new machine; by default its host name
+ * @param address of a new machine; by default the one that leads to the old members
+ * @param replaced a lost member whose place a new machine takes
+ * @param point up to which recorded changes are applied
+ */
+public record NodeRequest(
+        Optional<String> from,
+        Optional<String> recoveryFile,
+        List<String> verifyKeys,
+        List<String> decryptKeys,
+        Optional<String> join,
+        boolean onlyThisNode,
+        Optional<String> name,
+        Optional<String> address,
+        Optional<String> replaced,
+        Optional<TypedPoint> point) {
+    public NodeRequest {
+        verifyKeys = List.copyOf(verifyKeys);
+        decryptKeys = List.copyOf(decryptKeys);
+    }
+
+    KeyFiles keys() throws IOException, CommandFailedException {
+        Optional<RecoveryFile> recovery = recoveryFile.isPresent()
+                ? Optional.of(KeyFiles.readRecovery(Path.of(recoveryFile.get())))
+                : Optional.empty();
+        return new KeyFiles(
+                verifyKeys.stream().map(Path::of).toList(),
+                decryptKeys.stream().map(Path::of).toList(),
+                recovery);
+    }
+
+    /** Returns the options that lead to the same backups. */
+    String options() {
+        return recoveryFile
+                        .map(file -> " --recovery-file " + ShellWord.quote(file))
+                        .orElse("")
+                + verifyKeys.stream()
+                        .map(file -> " --verify-key " + ShellWord.quote(file))
+                        .collect(Collectors.joining())
+                + decryptKeys.stream()
+                        .map(file -> " --decrypt-key " + ShellWord.quote(file))
+                        .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,203 @@
+package dev.rekindle.node;
+
+import dev.rekindle.bbolt.BboltFile;
+import dev.rekindle.common.text.ShellWord;
+import dev.rekindle.localize.disk.DiskFile;
+import dev.rekindle.localize.disk.PosixDisk;
+import dev.rekindle.localize.materialize.DatabaseEdit;
+import dev.rekindle.localize.materialize.DatabaseWrite;
+import dev.rekindle.localize.materialize.RestoredDatabase;
+import dev.rekindle.localize.materialize.RevisionBump;
+import dev.rekindle.node.controlplane.Distribution;
+import dev.rekindle.node.controlplane.DurableFiles;
+import dev.rekindle.node.controlplane.FileArchive;
+import dev.rekindle.node.controlplane.NodeRoot;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
+import dev.rekindle.source.LogPoint;
+import dev.rekindle.source.failure.CommandFailedException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Writes what a distribution's own restore expects, and returns its commands. Rekindle stops nothing there. */
+record OwnRestore(BackupSource backups, BackupSource.Choice choice, Path directory) {
+    private static final DateTimeFormatter OPENSHIFT_TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd_HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final String K0S_DATA = "/var/lib/k0s";
+
+    NodeOutcome write(Distribution distribution, NodeUser user) throws IOException, CommandFailedException {
+        if (Files.exists(directory) && !new PosixDisk().list(directory).isEmpty()) {
+            throw Refusals.refused(
+                    "TargetNotEmpty",
+                    directory + " is not empty, and a restore could take the wrong file from it",
+                    "name another directory with --write-to");
+        }
+        CatalogueEntry entry = choice.entry();
+        var files = entry.hasFiles() ? FileArchive.parse(backups.files(entry)) : new FileArchive(new TreeMap<>());
+        if (!entry.hasFiles() && (distribution == Distribution.OPENSHIFT || distribution == Distribution.K0S)) {
+            throw Refusals.refused(
+                    "FilesMissing",
+                    backups.url(entry) + " lacks the node's files, which the restore of " + distribution + " needs",
+                    "choose a backup that was taken with --control-plane, and with --recipient if it left its node");
+        }
+        Path staged = DurableFiles.privateDirectory(directory).resolve(".rekindle-snapshot");
+        try {
+            if (choice.point().isPresent()) {
+                choice.point().get().build(staged).result().notes().forEach(note -> user.note("note: " + note));
+            } else {
+                backups.download(entry, staged);
+            }
+            if (!user.confirms(
+                    List.of("Write " + choice.point().map(LogPoint::describe).orElse(backups.url(entry))
+                            + ", which is verified, to " + directory + " for the restore of " + distribution + "."),
+                    NodeUser.Consent.NONE)) {
+                return NodeOutcome.DRY_RUN;
+            }
+            bumpRevision(staged);
+            List<String> commands = switch (distribution) {
+                case K3S -> rancher(staged, files, "k3s", "k3s");
+                case RKE2 -> rancher(staged, files, "rke2", "rke2-server");
+                case OPENSHIFT -> openShift(staged, files);
+                case K0S -> k0s(staged, files);
+                case TALOS ->
+                    List.of(
+                            "Reset each control-plane node: talosctl -n NODE reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL",
+                            "Then, for one of them: talosctl -n NODE bootstrap --recover-from="
+                                    + word(publish(staged, "snapshot.db")));
+                case KUBEADM, KUBESPRAY -> kubespray(staged, files);
+            };
+            return new NodeOutcome(
+                    NodeOutcome.Result.WRITTEN,
+                    "written for " + distribution + "; nothing is restored yet",
+                    Map.of("directory", directory.toString()),
+                    Stream.concat(
+                                    commands.stream(),
+                                    Stream.of("Delete " + directory + " afterwards: it has the cluster's Secrets."))
+                            .toList());
+        } finally {
+            Files.deleteIfExists(staged);
+            boolean _ = new PosixDisk().deleteIfEmpty(directory);
+        }
+    }
+
+    /** Writes the bump into the snapshot, since most of these restores have none. They check its trailing SHA-256. */
+    private void bumpRevision(Path snapshot) throws IOException {
+        long revision = choice.revision();
+        long highest = backups.memberships().stream()
+                .mapToLong(ClusterSituation.Membership::revision)
+                .reduce(choice.highestRevision(), Math::max);
+        DatabaseEdit edit;
+        try (BboltFile database = BboltFile.open(snapshot)) {
+            edit = RestoredDatabase.bump(
+                    database, new RevisionBump(SnapshotRestore.bumpedRevision(highest, choice.entry()) - revision));
+        }
+        try (DiskFile file = new PosixDisk().open(snapshot)) {
+            for (DatabaseWrite write : edit.writes()) {
+                file.write(write.bytes(), write.offset());
+            }
+            file.truncate(edit.length());
+            file.write(ByteBuffer.wrap(sha256(snapshot)), edit.length());
+        }
+    }
+
+    private static byte[] sha256(Path file) throws IOException {
+        try (var out = new DigestOutputStream(OutputStream.nullOutputStream(), MessageDigest.getInstance("SHA-256"))) {
+            Files.copy(file, out);
+            return out.getMessageDigest().digest();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("SHA-256 is unavailable", e);
+        }
+    }
+
+    private List<String> rancher(Path staged, FileArchive files, String name, String unit) throws IOException {
+        Path unpacked = unpack(files);
+        Optional<String> token = files.entries().keySet().stream()
+                .filter(path -> path.endsWith("/server/token"))
+                .findFirst();
+        List<String> steps = new ArrayList<>();
+        steps.add(
+                token.isPresent()
+                        ? "On a new machine, first put back its configuration: cp -a "
+                                + word(unpacked.resolve("etc/rancher")) + " /etc/"
+                        : "The backup lacks the token. On a new machine, add --token with the old one.");
+        steps.add("Stop every server: systemctl stop " + unit);
+        steps.add("Here: " + name + " server --cluster-reset --etcd-s3=false --cluster-reset-restore-path="
+                + word(publish(staged, "snapshot.db"))
+                + token.map(path -> " --token=\"$(cat " + word(new NodeRoot(unpacked).resolve(path)) + ")\"")
+                        .orElse("") + " && systemctl start " + unit);
+        steps.add("On each other server, move server/db in its data directory aside, then: systemctl start " + unit);
+        return steps;
+    }
+
+    private List<String> openShift(Path staged, FileArchive files) throws IOException {
+        String time = OPENSHIFT_TIME.format(choice.entry().time());
+        byte[] resources = files.renamed(path ->
+                        below("/etc/kubernetes", path).filter(rest -> rest.startsWith("/static-pod-resources/")))
+                .toBytes();
+        DurableFiles.write(
+                directory.resolve("static_kuberesources_" + time + ".tar.gz"), resources, DurableFiles.PRIVATE);
+        Path _ = publish(staged, "snapshot_" + time + ".db");
+        return List.of(
+                "On each other control-plane node: sudo -E /usr/local/bin/disable-etcd.sh",
+                "Here: sudo -E /usr/local/bin/cluster-restore.sh " + word(directory),
+                "Then follow OpenShift's procedure for your release. The backup fits only the patch release that it was taken from.");
+    }
+
+    private List<String> k0s(Path staged, FileArchive files) throws IOException {
+        Path temporary = directory.resolve(".rekindle-archive");
+        files.renamed(path -> path.equals("/etc/k0s/k0s.yaml") ? Optional.of("/k0s.yaml") : below(K0S_DATA, path))
+                .writeTo(Files.newOutputStream(temporary), Map.of("etcd-snapshot.db", staged));
+        List<String> steps = new ArrayList<>();
+        FileArchive others = files.renamed(path -> Optional.of(path).filter(_ -> !path.startsWith(K0S_DATA + "/")));
+        if (!others.entries().isEmpty()) {
+            steps.add("Put back the files in " + unpack(others) + ".");
+        }
+        steps.add("On a fresh controller: k0s restore " + word(publish(temporary, "k0s_backup.tar.gz")));
+        steps.add("Start that controller, then join the others as new ones.");
+        return steps;
+    }
+
+    private List<String> kubespray(Path staged, FileArchive files) throws IOException {
+        return List.of(
+                "Put back the node's files from " + unpack(files) + ", with their owners.",
+                "From the host of your inventory: ansible-playbook -i INVENTORY recover-control-plane.yml -e etcd_snapshot="
+                        + word(publish(staged, "snapshot.db")));
+    }
+
+    private Path unpack(FileArchive files) throws IOException {
+        files.unpack(new NodeRoot(directory.resolve("files")));
+        return directory.resolve("files");
+    }
+
+    private Path publish(Path staged, String name) throws IOException {
+        var disk = new PosixDisk();
+        disk.setMode(staged, DurableFiles.PRIVATE);
+        try (DiskFile file = disk.open(staged)) {
+            file.sync();
+        }
+        DurableFiles.rename(staged, directory.resolve(name));
+        return directory.resolve(name);
+    }
+
+    private static Optional<String> below(String parent, String path) {
+        return path.startsWith(parent + "/") ? Optional.of(path.substring(parent.length())) : Optional.empty();
+    }
+
+    private static String word(Path path) {
+        return ShellWord.quote(path.toString());
+    }
+}

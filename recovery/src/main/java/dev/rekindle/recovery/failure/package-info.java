@@ -1,5 +1,0 @@
-/** The error report for each failure: exit code, reason, cause and next step. */
-@NullMarked
-package dev.rekindle.recovery.failure;
-
-import org.jspecify.annotations.NullMarked;

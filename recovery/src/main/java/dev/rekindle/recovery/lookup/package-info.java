@@ -1,5 +1,0 @@
-/** Finds a restorable backup in a store, and turns it into the source of a restore. */
-@NullMarked
-package dev.rekindle.recovery.lookup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Brings plain keys of a snapshot back into a living etcd. */
-@NullMarked
-package dev.rekindle.recovery.partial.keys;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Brings back a part of a snapshot into a living cluster: first the difference, then the writes. */
-@NullMarked
-package dev.rekindle.recovery.partial;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Finds, verifies and opens the snapshot from which a part is recovered. */
+@NullMarked
+package dev.rekindle.recovery.source;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.rekindle.recovery.lookup;
-
-import org.jspecify.annotations.NullMarked;

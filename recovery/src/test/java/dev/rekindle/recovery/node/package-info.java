@@ -1,5 +1,0 @@
-/** Tests of the restore of a control plane. */
-@NullMarked
-package dev.rekindle.recovery.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,35 @@
+package dev.rekindle.repository.copy;
+
+import dev.rekindle.objectstore.Metadata;
+import dev.rekindle.objectstore.ObjectVersion;
+import dev.rekindle.repository.BackupKeys;
+import java.util.Optional;
+
+/**
+ * The arguments of a copy.
+ *
+ * @param destination unused keys with the same encoding suffix as the source
+ * @param manifestVersion the required version of the source manifest, because another may describe another backup;
+ *     empty to accept any
+ * @param metadata the object metadata of the copy
+ */
+public record CopyRequest(
+        BackupKeys source,
+        BackupKeys destination,
+        CopySignature signature,
+        Optional<ObjectVersion> manifestVersion,
+        Metadata metadata) {
+
+    public CopyRequest {
+        if (!BackupKeys.encoding(source.object()).equals(BackupKeys.encoding(destination.object()))) {
+            throw new IllegalArgumentException(
+                    "a copy must keep the .gz and .enc suffixes of its source, which indicate its encoding: "
+                            + source.object() + " cannot become " + destination.object());
+        }
+    }
+
+    /** Creates a request that accepts any manifest version. */
+    public CopyRequest(BackupKeys source, BackupKeys destination, CopySignature signature) {
+        this(source, destination, signature, Optional.empty(), Metadata.NONE);
+    }
+}

@@ -1,0 +1,5 @@
+/** Verified copies of backups between stores. See {@link dev.rekindle.backup.copy.BackupCopy}. */
+@NullMarked
+package dev.rekindle.repository.copy;
+
+import org.jspecify.annotations.NullMarked;

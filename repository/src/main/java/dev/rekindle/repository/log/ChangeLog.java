@@ -1,0 +1,137 @@
+package dev.rekindle.repository.log;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.rekindle.objectstore.ByteRange;
+import dev.rekindle.objectstore.Metadata;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.objectstore.Upload;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.Listing;
+import dev.rekindle.repository.encoding.PrivateKeys;
+import dev.rekindle.repository.manifest.ManifestVerifier;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads and writes the segments beside one etcd's backups. Thread-safe; the caller closes the store.
+ *
+ * @param directory the directory of the backups
+ * @param verifier checks the signature of every segment that is read
+ * @param keys needed only to read the changes of encrypted segments
+ */
+public record ChangeLog(
+        ObjectStore store, ObjectPrefix directory, Optional<ManifestVerifier> verifier, List<PrivateKeys> keys) {
+
+    /** Holds most headers. */
+    private static final int HEADER_BYTES = 8 << 10;
+
+    private static final int CHUNK_BYTES = 256 << 10;
+
+    /** Opens a log without checking signatures and without private keys. */
+    public ChangeLog(ObjectStore store, ObjectPrefix directory) {
+        this(store, directory, Optional.empty(), List.of());
+    }
+
+    /** Returns the URL of the backups, for messages. */
+    public String location() {
+        return store.location() + directory;
+    }
+
+    /** Lists all segments in order, which takes a request for every thousand. */
+    public List<ListedSegment> list() throws ObjectStoreException {
+        ObjectPrefix log = BackupKeys.logOf(directory);
+        return Listing.all(store, log).stream()
+                .flatMap(object -> SegmentId.parse(
+                        object.key().value().substring(log.value().length()))
+                        .map(id -> new ListedSegment(id, object))
+                        .stream())
+                .toList();
+    }
+
+    /** Looks one segment up without a listing. */
+    public Optional<ListedSegment> find(SegmentId id) throws ObjectStoreException {
+        return store.head(key(id)).map(object -> new ListedSegment(id, object));
+    }
+
+    /** Reads and checks only the header of a segment. */
+    public StoredSegment header(ListedSegment segment) throws IOException {
+        ByteString start = fetch(segment, HEADER_BYTES);
+        return parse(segment, SegmentFile.hasHeader(start) ? start : fetch(segment, SegmentFile.MAX_BYTES))
+                .stored();
+    }
+
+    /** Reads consecutive segments of one timeline, and checks their chain. The caller closes the result. */
+    public SegmentReader read(List<ListedSegment> segments) {
+        return new SegmentReader(this, segments);
+    }
+
+    /** Reads and checks a segment without decoding it. */
+    SegmentFile file(ListedSegment segment) throws IOException {
+        SegmentFile file = parse(segment, fetch(segment, SegmentFile.MAX_BYTES));
+        file.verifyBody();
+        return file;
+    }
+
+    /**
+     * Stores a segment. Repeating the call with the same file is safe. Fails with {@code ALREADY_EXISTS} if somebody else has
+     * written that segment.
+     */
+    public void append(SegmentFile file) throws IOException {
+        SegmentId id = file.stored().header().id();
+        try {
+            create(key(id), file.bytes());
+        } catch (ObjectStoreException e) {
+            boolean mayExist = e.kind() == ObjectStoreException.Kind.ALREADY_EXISTS
+                    || e.kind() == ObjectStoreException.Kind.OUTCOME_UNKNOWN;
+            Optional<ListedSegment> found = mayExist ? find(id) : Optional.empty();
+            if (found.isEmpty() || !fetch(found.get(), SegmentFile.MAX_BYTES).equals(file.bytes())) {
+                throw e;
+            }
+        }
+    }
+
+    void create(ObjectKey key, ByteString bytes) throws ObjectStoreException {
+        try (Upload upload = store.create(key, Metadata.NONE, bytes.size())) {
+            for (ByteBuffer part : bytes.asReadOnlyByteBufferList()) {
+                upload.write(part);
+            }
+            upload.complete();
+        }
+    }
+
+    private ObjectKey key(SegmentId id) {
+        return BackupKeys.logOf(directory).key(id.path());
+    }
+
+    private SegmentFile parse(ListedSegment segment, ByteString bytes) throws LogException {
+        return SegmentFile.parse(segment.id(), bytes, segment.object().size(), verifier);
+    }
+
+    private ByteString fetch(ListedSegment segment, int limit) throws IOException {
+        StoredObject object = segment.object();
+        if (object.size() == 0 || object.size() > SegmentFile.MAX_BYTES) {
+            throw LogException.damaged(segment.id(), "it has " + object.size() + " bytes");
+        }
+        var bytes = new byte[(int) Math.min(limit, object.size())];
+        try (InputStream in =
+                Channels.newInputStream(store.read(object.key(), object.version(), new ByteRange(0, bytes.length)))) {
+            // A channel copies each read through a direct buffer of the same size.
+            for (int at = 0; at < bytes.length; at += CHUNK_BYTES) {
+                int wanted = Math.min(CHUNK_BYTES, bytes.length - at);
+                if (in.readNBytes(bytes, at, wanted) < wanted) {
+                    throw LogException.damaged(segment.id(), "it is shorter than the store lists it");
+                }
+            }
+        }
+        return UnsafeByteOperations.unsafeWrap(bytes);
+    }
+}

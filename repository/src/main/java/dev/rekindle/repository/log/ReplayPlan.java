@@ -1,0 +1,39 @@
+package dev.rekindle.repository.log;
+
+import dev.rekindle.repository.catalogue.CatalogueEntry;
+import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.snapshot.HashKv;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * What it takes to build the snapshot of a {@link RestorePoint}.
+ *
+ * @param base the newest backup of the timeline up to the revision
+ * @param time every write that was committed before it is at or below the revision
+ * @param segments from the one with the base's revision to the end of the unbroken log, which may be far beyond the revision
+ * @param laterBackups the hashes of the timeline's backups after the base, in order; they serve as checkpoints
+ * @param highestRevision of any timeline or backup; a revision bump must exceed it
+ * @param warnings for the user, such as the bounds of a pause in the recording
+ */
+public record ReplayPlan(
+        CatalogueEntry base,
+        String timeline,
+        long revision,
+        Instant time,
+        List<ListedSegment> segments,
+        List<HashKv> laterBackups,
+        long highestRevision,
+        List<String> warnings) {
+
+    public ReplayPlan {
+        segments = List.copyOf(segments);
+        laterBackups = List.copyOf(laterBackups);
+        warnings = List.copyOf(warnings);
+    }
+
+    /** Returns the manifest of the base. */
+    public Manifest manifest() {
+        return base.state().readManifest().orElseThrow();
+    }
+}

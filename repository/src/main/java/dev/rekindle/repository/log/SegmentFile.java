@@ -1,0 +1,231 @@
+package dev.rekindle.repository.log;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
+import dev.rekindle.objectstore.KeySyntax;
+import dev.rekindle.repository.encoding.EncodedBytes;
+import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.encoding.PrivateKeys;
+import dev.rekindle.repository.encoding.Sha256;
+import dev.rekindle.repository.manifest.ManifestJson;
+import dev.rekindle.repository.manifest.ManifestSigner;
+import dev.rekindle.repository.manifest.ManifestVerifier;
+import dev.rekindle.repository.manifest.SignatureCheck;
+import dev.rekindle.repository.manifest.StoredEncoding;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/** The bytes of a segment: a line of JSON, a line with its signature or nothing, and the body (docs/reference/change-log.md). */
+public final class SegmentFile {
+
+    /** The size limit of a segment, stored or decoded. One revision can exceed the size at which a recorder seals. */
+    public static final int MAX_BYTES = 96 << 20;
+
+    private static final int FORMAT = 1;
+    private static final ByteString NEWLINE = ByteString.copyFromUtf8("\n");
+    private static final ObjectMapper JSON = ManifestJson.newMapper().disable(SerializationFeature.INDENT_OUTPUT);
+
+    record Line(int format, SegmentHeader segment, Body body) {}
+
+    record Body(int size, String sha256, int plainSize, boolean gzip, List<StoredEncoding.Recipient> recipients) {}
+
+    private final ByteString bytes;
+    private final Body body;
+    private final StoredSegment stored;
+
+    private SegmentFile(ByteString bytes, Line line, ByteString text) {
+        this.bytes = bytes;
+        this.body = line.body();
+        this.stored = new StoredSegment(line.segment(), sha256(text));
+    }
+
+    /** Encodes the revisions that the header names. Keep the result for a retry: encryption never gives the same bytes again. */
+    public static SegmentFile seal(
+            SegmentHeader header,
+            List<LoggedRevision> revisions,
+            ObjectEncoding encoding,
+            Optional<ManifestSigner> signer) {
+        if (!Arrays.equals(
+                revisions.stream().mapToLong(LoggedRevision::number).toArray(),
+                LongStream.rangeClosed(header.afterRevision() + 1, header.lastRevision())
+                        .toArray())) {
+            throw new IllegalArgumentException("a segment needs exactly the revisions that its header names");
+        }
+        try {
+            var encoded = EncodedBytes.encode(
+                    serialize(revisions),
+                    revisions.isEmpty() ? ObjectEncoding.PLAIN : encoding,
+                    header.clusterId(),
+                    header.end(),
+                    header.id().path());
+            var line = new Line(
+                    FORMAT,
+                    header,
+                    new Body(
+                            encoded.stored().size(),
+                            sha256(encoded.stored()),
+                            encoded.plainSize(),
+                            encoded.gzip(),
+                            encoded.recipients()));
+            ByteString text = ByteString.copyFrom(JSON.writeValueAsBytes(line));
+            return new SegmentFile(join(text, signer, encoded.stored()), line, text);
+        } catch (IOException e) {
+            throw new IllegalStateException("encoding in memory failed", e);
+        }
+    }
+
+    private static ByteString join(ByteString text, Optional<ManifestSigner> signer, ByteString body) {
+        ByteString signature = signer.map(
+                        key -> ByteString.copyFrom(key.sign(text.toByteArray()).write()))
+                .orElse(NEWLINE);
+        return text.concat(NEWLINE).concat(signature).concat(body);
+    }
+
+    private static byte[] serialize(List<LoggedRevision> revisions) throws IOException {
+        int size = 0;
+        for (LoggedRevision revision : revisions) {
+            size += CodedOutputStream.computeUInt32SizeNoTag(revision.changes().size());
+            for (Change change : revision.changes()) {
+                size += 1 + CodedOutputStream.computeBytesSizeNoTag(change.row());
+            }
+        }
+        var plain = new byte[size];
+        var out = CodedOutputStream.newInstance(plain);
+        for (LoggedRevision revision : revisions) {
+            out.writeUInt32NoTag(revision.changes().size());
+            for (Change change : revision.changes()) {
+                out.writeBoolNoTag(change.deletion());
+                out.writeBytesNoTag(change.row());
+            }
+        }
+        return plain;
+    }
+
+    /** Returns whether the start of a segment is long enough for {@link #parse}. */
+    static boolean hasHeader(ByteString start) {
+        return lineEnd(start, lineEnd(start, 0) + 1) < start.size();
+    }
+
+    /** Parses a segment of this size, or its start, and checks all but the body's content. */
+    static SegmentFile parse(SegmentId id, ByteString bytes, long size, Optional<ManifestVerifier> verifier)
+            throws LogException {
+        int first = lineEnd(bytes, 0);
+        int second = lineEnd(bytes, first + 1);
+        ByteString text = bytes.substring(0, first);
+        Line line = parseLine(id, text);
+        if (second >= bytes.size() || second + 1L + line.body().size() != size) {
+            throw LogException.damaged(id, "it does not have the size that its header gives");
+        }
+        if (!line.segment().id().equals(id)) {
+            throw LogException.damaged(
+                    id,
+                    "it was written as " + KeySyntax.quoted(line.segment().id().path()));
+        }
+        Optional<byte[]> signature =
+                Optional.of(bytes.substring(first + 1, second).toByteArray()).filter(found -> found.length > 0);
+        if (verifier.isPresent()
+                && verifier.get().check(text.toByteArray(), signature, "it")
+                        instanceof SignatureCheck.BadSignature bad) {
+            throw LogException.damaged(id, bad.reason());
+        }
+        return new SegmentFile(bytes, line, text);
+    }
+
+    private static Line parseLine(SegmentId id, ByteString text) throws LogException {
+        int format;
+        try {
+            JsonNode json = JSON.readTree(text.newInput());
+            format = json.path("format").asInt();
+            if (format == FORMAT) {
+                return JSON.treeToValue(json, Line.class);
+            }
+        } catch (IOException | IllegalArgumentException _) {
+            format = 0;
+        }
+        throw format > FORMAT
+                ? new LogException(
+                        LogException.Reason.LATER_FORMAT,
+                        "segment " + id.path() + " has format " + format + ", and this version of rekindle reads "
+                                + FORMAT + "; use a newer one")
+                : LogException.damaged(id, "its header is unreadable");
+    }
+
+    private static int lineEnd(ByteString bytes, int from) {
+        int end = from;
+        while (end < bytes.size() && bytes.byteAt(end) != '\n') {
+            end++;
+        }
+        return end;
+    }
+
+    /** Returns the header and its digest. */
+    public StoredSegment stored() {
+        return stored;
+    }
+
+    /** Returns what a store keeps. */
+    public ByteString bytes() {
+        return bytes;
+    }
+
+    /** Returns whether reading the changes takes a private key. */
+    public boolean isEncrypted() {
+        return !body.recipients().isEmpty();
+    }
+
+    /** Returns the same segment with another signature, which leaves the chain intact. */
+    SegmentFile signedBy(ManifestSigner signer) {
+        ByteString text = bytes.substring(0, lineEnd(bytes, 0));
+        return new SegmentFile(
+                join(text, Optional.of(signer), bodyBytes()), new Line(FORMAT, stored.header(), body), text);
+    }
+
+    void verifyBody() throws LogException {
+        if (!sha256(bodyBytes()).equals(body.sha256()) || body.plainSize() < 0 || body.plainSize() > MAX_BYTES) {
+            throw LogException.damaged(stored.header().id(), "its changes are not those that its header describes");
+        }
+    }
+
+    private ByteString bodyBytes() {
+        return bytes.substring(bytes.size() - body.size());
+    }
+
+    /** Decodes the revisions. Their rows share one array. */
+    Segment decode(List<PrivateKeys> keys) throws IOException {
+        SegmentHeader header = stored.header();
+        CodedInputStream in = new EncodedBytes(bodyBytes(), body.gzip(), body.recipients(), body.plainSize())
+                .decode(keys, header.clusterId(), header.end(), header.id().path())
+                .newCodedInput();
+        in.enableAliasing(true);
+        var revisions = new ArrayList<LoggedRevision>();
+        try {
+            while (!in.isAtEnd()) {
+                var changes = new ArrayList<Change>();
+                for (int count = in.readUInt32(); count > 0; count--) {
+                    changes.add(new Change(in.readBool(), in.readBytes()));
+                }
+                revisions.add(new LoggedRevision(header.afterRevision() + revisions.size() + 1, changes));
+            }
+        } catch (IOException | IllegalArgumentException _) {
+            throw LogException.damaged(header.id(), "its changes are unreadable");
+        }
+        if (header.afterRevision() + revisions.size() != header.lastRevision()) {
+            throw LogException.damaged(header.id(), "it does not have the revisions that its header names");
+        }
+        return new Segment(stored, revisions);
+    }
+
+    private static String sha256(ByteString bytes) {
+        var digest = new Sha256();
+        bytes.asReadOnlyByteBufferList().forEach(digest::update);
+        return digest.hex();
+    }
+}

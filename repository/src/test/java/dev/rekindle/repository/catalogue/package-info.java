@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.repository.catalogue;
+
+import org.jspecify.annotations.NullMarked;

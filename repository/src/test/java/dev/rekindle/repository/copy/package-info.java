@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.repository.copy;
+
+import org.jspecify.annotations.NullMarked;

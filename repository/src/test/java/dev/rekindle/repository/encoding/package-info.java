@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.repository.encoding;
+
+import org.jspecify.annotations.NullMarked;

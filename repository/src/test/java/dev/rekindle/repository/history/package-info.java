@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.repository.history;
+
+import org.jspecify.annotations.NullMarked;

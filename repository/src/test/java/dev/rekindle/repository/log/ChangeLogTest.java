@@ -1,0 +1,163 @@
+package dev.rekindle.repository.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.repository.encoding.Compression;
+import dev.rekindle.repository.encoding.EncodingException;
+import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.encoding.PrivateKeys;
+import dev.rekindle.repository.encoding.Recipients;
+import dev.rekindle.repository.manifest.ManifestVerifier;
+import dev.rekindle.repository.manifest.TestKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ChangeLogTest {
+
+    @TempDir
+    Path directory;
+
+    private WrittenLog written;
+
+    @BeforeEach
+    void open() throws IOException {
+        written = new WrittenLog(directory.resolve("log"));
+    }
+
+    @Test
+    void acceptsARepeatedSegmentAndRefusesAnother() throws IOException {
+        written.timeline(0, 100, 1);
+        written.timeline(0, 100, 1);
+
+        assertThatThrownBy(() -> written.timeline(0, 101, 1))
+                .isInstanceOfSatisfying(
+                        ObjectStoreException.class,
+                        e -> assertThat(e.kind()).isEqualTo(ObjectStoreException.Kind.ALREADY_EXISTS));
+    }
+
+    @Test
+    void noticesASegmentFromAnotherPlaceOrHistory() throws IOException {
+        List<Path> files = written.timeline(0, 100, 3);
+        var other = new WrittenLog(directory.resolve("other"));
+
+        for (Path wrong : List.of(
+                files.get(2),
+                other.timeline(900, 100, 2).get(1),
+                other.timeline(0, 101, 2).get(1))) {
+            Files.write(files.get(1), Files.readAllBytes(wrong));
+            assertThat(LogCheck.of(written.log).problems())
+                    .singleElement()
+                    .asString()
+                    .contains("0000000002.segment cannot be trusted");
+        }
+    }
+
+    @Test
+    void noticesAnyChangedByteOfAChainedSegment() throws IOException {
+        Path file = written.timeline(0, 100, 2).getFirst();
+        byte[] good = Files.readAllBytes(file);
+        var random = new Random(1);
+
+        for (int at = 0; at < good.length; at++) {
+            byte[] bad = good.clone();
+            bad[at] ^= (byte) (1 << random.nextInt(8));
+            Files.write(file, bad);
+            assertThatThrownBy(() -> readAll(written.log), "byte %d", at)
+                    .isInstanceOfAny(LogException.class, EncodingException.class);
+        }
+    }
+
+    @Test
+    void leavesALaterFormatAlone() throws IOException {
+        Files.writeString(written.timeline(0, 100, 1).getFirst(), "{\"format\":2}\n\n");
+
+        assertThatThrownBy(() -> LogRetention.plan(written.index(), Instant.now(), Duration.ZERO))
+                .hasMessageContaining("use a newer one");
+    }
+
+    @Test
+    void copiesEncryptedAndSigned() throws IOException {
+        written.timeline(0, 100, 2);
+        var copy = new WrittenLog(directory.resolve("copy"));
+        PrivateKeys key = PrivateKeys.generate();
+        TestKey signing = TestKey.in(directory, "signing");
+        var verifier = Optional.of(ManifestVerifier.of(List.of(signing.publicPem()), ManifestVerifier.Demand.REQUIRED));
+        var copier = new LogCopy(
+                written.log,
+                copy.log,
+                Optional.of(signing.signer()),
+                Optional.of(new ObjectEncoding(
+                        Compression.GZIP,
+                        Optional.of(new Recipients(
+                                List.of(key.publicKey(), PrivateKeys.generate().publicKey()))))));
+
+        SegmentId last = copier.all().last().orElseThrow();
+        written.timeline(0, 100, 3);
+        assertThat(copier.after(last).segments()).isOne();
+
+        assertThat(readAll(new ChangeLog(copy.store, ObjectPrefix.ROOT, verifier, List.of(key))))
+                .isEqualTo(LongStream.rangeClosed(101, 118)
+                        .mapToObj(WrittenLog::revision)
+                        .toList());
+        assertThat(LogCheck.of(copy.log).notDecoded()).isEqualTo(3);
+        assertThat(copy.log.header(copy.log.list().getFirst()).header().lastChanges())
+                .isEmpty();
+        assertThatThrownBy(() -> readAll(copy.log)).hasMessageContaining("specify the private key");
+        assertThatThrownBy(() -> readAll(new ChangeLog(written.store, ObjectPrefix.ROOT, verifier, List.of())))
+                .hasMessageContaining("has no signature");
+    }
+
+    @Test
+    void reportsADamagedSegmentAndCopiesTheOthers() throws IOException {
+        Path damaged = written.timeline(0, 100, 3).get(1);
+        byte[] bytes = Files.readAllBytes(damaged);
+        bytes[bytes.length - 1] ^= 1;
+        Files.write(damaged, bytes);
+        var copy = new WrittenLog(directory.resolve("copy"));
+
+        LogCopy.Result result = new LogCopy(written.log, copy.log, Optional.empty(), Optional.empty()).all();
+
+        assertThat(result.problems()).singleElement().asString().contains("0000000002.segment");
+        assertThat(result.segments()).isEqualTo(2);
+        assertThat(copy.log.list()).hasSize(2);
+    }
+
+    @Test
+    void copiesOnlyEmptyPlainSegmentsIfEncryptionIsRequired() throws IOException {
+        written.timeline(0, 100, 1);
+        SegmentHeader last = written.log.header(written.log.list().getFirst()).header();
+        SegmentHeader empty =
+                last.withId(SegmentId.first(last.end(), Optional.empty())).withAfterRevision(last.lastRevision());
+        written.log.append(SegmentFile.seal(empty, List.of(), ObjectEncoding.PLAIN, Optional.empty()));
+        var copy = new WrittenLog(directory.resolve("copy"));
+        var copier = new LogCopy(written.log, copy.log, Optional.empty(), Optional.empty());
+        copier.requireEncrypted();
+
+        assertThat(copier.all().problems()).singleElement().asString().contains("not encrypted");
+        assertThat(copy.log.list()).extracting(ListedSegment::id).containsExactly(empty.id());
+    }
+
+    private static List<LoggedRevision> readAll(ChangeLog log) throws IOException {
+        var revisions = new ArrayList<LoggedRevision>();
+        try (SegmentReader reader = log.read(log.list())) {
+            while (reader.hasNext()) {
+                revisions.addAll(reader.next().revisions());
+            }
+        }
+        return revisions;
+    }
+}

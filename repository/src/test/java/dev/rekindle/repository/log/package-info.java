@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.repository.log;
+
+import org.jspecify.annotations.NullMarked;

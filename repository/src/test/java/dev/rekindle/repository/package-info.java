@@ -1,0 +1,5 @@
+/** Backups of real etcd clusters, with and without faults. */
+@NullMarked
+package dev.rekindle.repository;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.repository.retention;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,98 @@
+package dev.rekindle.source;
+
+import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.repository.catalogue.DruidDeltas;
+import dev.rekindle.repository.log.RestorePoint;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the user wants done with the delta snapshots that follow a full snapshot of etcd-druid. */
+public record Increments(boolean ignored, boolean replayed) {
+    /**
+     * Returns the replay of a full snapshot's increments, if the user asks for it.
+     *
+     * @param source a path or a store URL
+     * @param point by default the end
+     * @param verifiesSignature whether the user requires a signature
+     */
+    public Optional<Replay> replay(
+            String source, Optional<RestorePoint> point, boolean verifiesSignature, Caller caller)
+            throws CommandFailedException {
+        if (!replayed) {
+            return Optional.empty();
+        }
+        if (ignored || verifiesSignature) {
+            throw ErrorReport.usage(
+                            "--replay-increments cannot be combined with "
+                                    + (ignored
+                                            ? "--ignore-increments"
+                                            : "--verify-key, because etcd-druid signs nothing"),
+                            "omit one of them")
+                    .asException();
+        }
+        try {
+            if (!Stores.isHttp(source)) {
+                StoreUrl url = StoreUrl.isStoreUrl(source) ? StoreUrl.parse(source) : Stores.urlOf(Path.of(source));
+                if (url.path().matches("(.*/)?Full-[^/]*")) {
+                    return Optional.of(Replay.ofIncrements(url, point.orElseGet(RestorePoint.AtEnd::new), caller));
+                }
+            }
+        } catch (IllegalArgumentException e) {
+            throw ErrorReport.usage(String.valueOf(e.getMessage()), "see docs/how-to/stores.md")
+                    .asException();
+        }
+        throw ErrorReport.usage(
+                        "--replay-increments requires a full snapshot of etcd-druid in a directory or store",
+                        "specify its Full-… file")
+                .asException();
+    }
+
+    /**
+     * Fails if there are later delta snapshots, unless the user chose to ignore them.
+     *
+     * @param name the snapshot's name, without its directory
+     * @param siblings the names in the same directory
+     */
+    private void requireNone(String name, Collection<String> siblings) throws CommandFailedException {
+        Optional<DruidDeltas> increments = ignored ? Optional.empty() : DruidDeltas.after(name, siblings);
+        if (increments.isPresent()) {
+            throw new ErrorReport(
+                            ExitCode.TARGET,
+                            "IncrementsMissing",
+                            name + ": " + increments.get().missing(),
+                            "",
+                            "",
+                            "pass --replay-increments to apply them, or --ignore-increments to continue without them")
+                    .asException();
+        }
+    }
+
+    /** Checks a stored snapshot. Only etcd-druid's needs a listing, and a directory may contain millions of objects. */
+    public void requireNone(ObjectStore store, ObjectKey key) throws IOException, CommandFailedException {
+        if (key.name().startsWith("Full-")) {
+            requireNone(key.name(), DruidDeltas.in(store, ObjectPrefix.ROOT));
+        }
+    }
+
+    /** Checks a local snapshot. */
+    public void requireNone(Path file) throws IOException, CommandFailedException {
+        String name = String.valueOf(file.getFileName());
+        if (!ignored && name.startsWith("Full-") && Files.exists(file)) {
+            try (Stream<Path> files = Files.list(file.toAbsolutePath().resolveSibling("."))) {
+                requireNone(
+                        name,
+                        files.map(one -> String.valueOf(one.getFileName())).toList());
+            }
+        }
+    }
+}

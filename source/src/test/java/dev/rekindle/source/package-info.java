@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.source;
+
+import org.jspecify.annotations.NullMarked;
