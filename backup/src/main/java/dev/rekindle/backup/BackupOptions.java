@@ -5,9 +5,11 @@ import dev.rekindle.backup.member.MemberScan;
 import dev.rekindle.backup.spool.Spool;
 import dev.rekindle.etcd.StreamLimits;
 import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.repository.verify.DeepScan;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -20,6 +22,7 @@ import java.util.Optional;
  *     network store or an encoded object, the hash is skipped.
  * @param spool a disk buffer for a slow store; without it, etcd waits
  * @param controlPlane the node whose files belong to the backup
+ * @param history what was done to this etcd; the backup publishes it, but a restore only while its cluster serves
  */
 @RecordBuilder
 public record BackupOptions(
@@ -32,7 +35,8 @@ public record BackupOptions(
         ObjectEncoding encoding,
         Quorum quorum,
         Optional<Spool> spool,
-        Optional<ControlPlaneSource> controlPlane)
+        Optional<ControlPlaneSource> controlPlane,
+        List<HistoryRecord> history)
         implements BackupOptionsBuilder.With {
 
     /** Whether a quorum must confirm that the source has the latest data. */
@@ -64,7 +68,8 @@ public record BackupOptions(
             ObjectEncoding.PLAIN,
             Quorum.REQUIRED,
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            List.of());
 
     public BackupOptions {
         if (!hashTimeout.isPositive() || rowBudgetBytes < 0) {

@@ -22,8 +22,11 @@ import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.repository.BackupException;
 import dev.rekindle.repository.BackupException.Reason;
+import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.Publication;
+import dev.rekindle.repository.catalogue.StoredHistory;
 import dev.rekindle.repository.encoding.EncodedUpload;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.repository.manifest.ControlPlane;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.manifest.ManifestContent;
@@ -113,6 +116,7 @@ final class SnapshotAttempt {
             EncodedUpload.StoredForm form = stored.form();
             publisher.prove(stored.object(), form.size(), form.sha256());
             listener.on(new BackupEvent.Published(stored.object()));
+            publishHistory();
             Manifest manifest = manifest(proof, stored, started).withControlPlane(controlPlane);
             if (files.isPresent()) {
                 manifest = files.get().publish(publisher, request, manifest);
@@ -123,6 +127,17 @@ final class SnapshotAttempt {
         } catch (IOException | RuntimeException e) {
             publisher.withdraw(request.keys(), stored.object(), e);
             throw e;
+        }
+    }
+
+    /** Precedes the manifest, so that no reader sees the backup without its explanation. */
+    private void publishHistory() throws IOException {
+        for (HistoryRecord record : request.options().history()) {
+            if (record.kind() != HistoryRecord.Kind.RESTORED
+                    || record.clusterId().equals(origin.cluster().hexId())) {
+                StoredHistory.publish(
+                        store, BackupKeys.directoryOf(request.keys().object()), record, publisher.signer());
+            }
         }
     }
 
@@ -249,9 +264,12 @@ final class SnapshotAttempt {
                 member.status().version(),
                 origin.cluster().linearizableRevision(),
                 ManifestContent.kebabCase(proof.comparison().finding()),
-                Optional.of(ManifestContent.kebabCase(proof.comparison().method())).filter(_ -> proof.comparison().finding() != CrossMemberResult.Finding.NOT_COMPARED),
+                Optional.of(ManifestContent.kebabCase(proof.comparison().method()))
+                        .filter(_ -> proof.comparison().finding() != CrossMemberResult.Finding.NOT_COMPARED),
                 request.options().quorum() == Quorum.SURVIVOR ? Optional.of(true) : Optional.empty(),
-                proof.comparison().members().stream().map(SnapshotAttempt::member).toList());
+                proof.comparison().members().stream()
+                        .map(SnapshotAttempt::member)
+                        .toList());
         var times = new Manifest.Times(
                 started, finished, Duration.between(started, finished).toMillis());
         return new Manifest(

@@ -37,8 +37,10 @@ public record BackupKeys(ObjectKey object, ObjectKey manifest) {
     /** No etcd can have this name, and older releases take what is in it for foreign objects. */
     private static final String LOG = "change_log/";
 
-    /** Older releases take reports and marks for foreign objects too. */
+    /** Older releases take reports, history records and marks for foreign objects too. */
     private static final String REPORTS = "drill_reports/";
+
+    private static final String HISTORY = "etcd_history/";
 
     private static final String SUSPECT = ".suspect";
 
@@ -122,6 +124,30 @@ public record BackupKeys(ObjectKey object, ObjectKey manifest) {
     public static boolean isReport(ObjectKey key) {
         return ("/" + directoryOf(key).value()).endsWith("/" + REPORTS)
                 && key.name().matches("[0-9]{8}T[0-9]{6}Z_.*\\.html(\\.sig)?");
+    }
+
+    /** Returns where the history records of a directory are stored. */
+    public static ObjectPrefix historyOf(ObjectPrefix directory) {
+        return new ObjectPrefix(directory.value() + HISTORY);
+    }
+
+    /** Returns the key of a history record. The digest of its bytes makes a repeated write harmless, and shows damage. */
+    public static ObjectKey historyRecord(ObjectPrefix directory, Instant time, String sha256) {
+        return historyOf(directory).key(STAMP.format(time) + recordSuffix(sha256));
+    }
+
+    /** Returns whether the key of a history record fits the digest of its bytes. */
+    public static boolean namesDigest(ObjectKey record, String sha256) {
+        return record.name().endsWith(recordSuffix(sha256));
+    }
+
+    private static String recordSuffix(String sha256) {
+        return "_" + sha256.substring(0, 16) + ".record";
+    }
+
+    /** Returns whether a key is that of a history record. */
+    public static boolean isHistoryRecord(ObjectKey key) {
+        return key.name().endsWith(".record") && ("/" + directoryOf(key).value()).endsWith("/" + HISTORY);
     }
 
     /** Returns the key that exists if a backup's bytes were found to differ from its manifest. */

@@ -46,6 +46,11 @@ public final class Publication {
         this.signer = signer;
     }
 
+    /** Returns the key that signs what is published. */
+    public Optional<ManifestSigner> signer() {
+        return signer;
+    }
+
     /** Fails with {@code ALREADY_EXISTS} if one of the backup's keys exists. */
     public void requireFree(BackupKeys keys) throws ObjectStoreException {
         requireFree(keys.object());

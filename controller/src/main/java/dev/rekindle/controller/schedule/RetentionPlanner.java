@@ -17,6 +17,7 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.catalogue.CatalogueReader;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.repository.history.RestoredClusters;
 import dev.rekindle.repository.retention.Candidates;
 import dev.rekindle.repository.retention.CopiedBackups;
@@ -36,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which of a schedule's backups to keep, from the contents of their stores. Changes nothing. */
@@ -53,8 +55,13 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
         Set<String> removable = same.map(pass -> pass.deletable(own)).orElse(Set.of());
         Instant planned = same.map(pass -> pass.report().plannedTime()).orElse(Instant.EPOCH);
         List<ScheduledBackup> completed = own.completed();
-        RestoredClusters restored =
-                KnownRestores.in(client, schedule.getMetadata().getNamespace());
+        RestoredClusters known = KnownRestores.in(client, schedule.getMetadata().getNamespace());
+        List<HistoryRecord> restored = Stream.concat(
+                        known.rolledBack().stream().map(id -> HistoryRecord.undone(clock.instant(), id)),
+                        known.inService().stream()
+                                .map(id -> new HistoryRecord(
+                                        HistoryRecord.Kind.RESTORED, Instant.EPOCH, id, 0, true, Optional.empty())))
+                .toList();
         var claims = new RetentionDecisions.KeepReasons(
                 BackupsInUse.of(client, schedule.getMetadata().getNamespace()),
                 CopyRetentionGuard.of(

@@ -132,6 +132,7 @@ record DirectorySearch(StoreUrl url, Catalogue catalogue, Optional<RestorePoint>
                 all.entries().stream().filter(kept).toList(),
                 all.unnameable(),
                 all.links(),
-                all.logs());
+                all.logs(),
+                all.history());
     }
 }

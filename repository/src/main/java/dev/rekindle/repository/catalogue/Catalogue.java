@@ -7,6 +7,7 @@ import dev.rekindle.repository.BackupKeys;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -25,7 +26,8 @@ public record Catalogue(
         List<CatalogueEntry> entries,
         List<String> unnameable,
         List<String> links,
-        List<ObjectPrefix> logs) {
+        List<ObjectPrefix> logs,
+        StoredHistory history) {
 
     /**
      * The number of entries in each state.
@@ -55,20 +57,38 @@ public record Catalogue(
         entries = entries.stream().sorted(CatalogueEntry.NEWEST_FIRST).toList();
     }
 
-    /** Returns the backup that a restore of the latest would use. */
+    /** Returns the newest verified backup, whatever its history. A restore asks the repository instead. */
     public Optional<CatalogueEntry> newestVerified() {
         return entries.stream().filter(CatalogueEntry::verified).findFirst();
     }
 
-    /**
-     * Fails if a backup that could not be checked may be newer than the chosen one, so that an older one is never taken
-     * for the latest.
-     *
-     * @param chosen empty if no backup is eligible
-     * @param before later backups are not wanted anyway
-     */
+    /** Returns a copy with other entries. */
+    public Catalogue withEntries(List<CatalogueEntry> other) {
+        return new Catalogue(location, prefix, other, unnameable, links, logs, history);
+    }
+
+    /** Returns what is directly below the prefix. */
+    public Catalogue withoutSubdirectories() {
+        var records = new TreeMap<>(history.byKey());
+        records.keySet().removeIf(key -> !BackupKeys.historyOf(prefix).contains(key));
+        return new Catalogue(
+                location,
+                prefix,
+                entries.stream()
+                        .filter(entry -> entry.directory().equals(prefix.value()))
+                        .toList(),
+                unnameable,
+                links,
+                logs.stream().filter(prefix::equals).toList(),
+                new StoredHistory(records, history.ignored()));
+    }
+
     public void requireNewerChecked(Optional<CatalogueEntry> chosen, Instant before) throws ObjectStoreException {
-        Instant since = chosen.map(CatalogueEntry::time).orElse(Instant.MIN);
+        requireChecked(chosen.map(CatalogueEntry::time).orElse(Instant.MIN), before);
+    }
+
+    /** Fails if a backup of a period could not be checked, so that an older one is never taken for the latest. */
+    public void requireChecked(Instant since, Instant before) throws ObjectStoreException {
         Predicate<Instant> competes = time -> !time.isBefore(since) && time.isBefore(before);
         Optional<ObjectStoreException> failure = Stream.concat(
                         entries.stream()

@@ -4,6 +4,7 @@ import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.repository.history.BackupSummary;
+import dev.rekindle.repository.history.Observation;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.manifest.SignatureCheck;
 import dev.rekindle.repository.manifest.SignatureCheck.BadSignature;
@@ -106,6 +107,21 @@ public record CatalogueEntry(
     /** Returns why it could not be checked, if so. Such a backup may well be valid. */
     public Optional<ObjectStoreException> checkFailure() {
         return state instanceof BackupState.ManifestUnreadable unreadable ? unreadable.failure() : Optional.empty();
+    }
+
+    /** Returns what a trusted manifest shows of its etcd, even if the snapshot is damaged or lost. A member without quorum may lag, so it shows nothing. */
+    public Optional<Observation> observation() {
+        return state.readManifest()
+                .filter(content -> signatureCheck.permits() && !content.source().isOfSurvivor())
+                .map(content -> new Observation(
+                        key().value(),
+                        directory(),
+                        content.source().memberId(),
+                        content.source().clusterId(),
+                        content.time().started(),
+                        content.time().finished(),
+                        content.snapshot().bootRevision(),
+                        content.snapshot().bootRevision()));
     }
 
     /** Summarizes the verified entries, in order, for lineage checks. */

@@ -32,10 +32,12 @@ public final class CatalogueReader {
 
     private final ObjectStore store;
     private final ManifestReader manifests;
+    private final Optional<ManifestVerifier> verifier;
 
     /** Creates a reader that checks signatures if a verifier is given. */
     public CatalogueReader(ObjectStore store, Optional<ManifestVerifier> verifier) {
         this.store = store;
+        this.verifier = verifier;
         this.manifests = new ManifestReader(store, verifier);
     }
 
@@ -56,6 +58,10 @@ public final class CatalogueReader {
             unnameable.addAll(page.unnameable());
             links.addAll(page.links());
         });
+        List<StoredObject> records = objects.values().stream()
+                .filter(object -> BackupKeys.isHistoryRecord(object.key()))
+                .toList();
+        records.forEach(record -> objects.remove(record.key()));
         Set<ObjectKey> marked = objects.keySet().stream()
                 .flatMap(key -> BackupKeys.markedBy(key).stream())
                 .filter(objects::containsKey)
@@ -84,7 +90,8 @@ public final class CatalogueReader {
                 List.copyOf(links),
                 logs.stream()
                         .filter(directory -> !BackupKeys.isOfADrill(directory.key("any")))
-                        .toList());
+                        .toList(),
+                StoredHistory.read(store, records, verifier));
     }
 
     /**

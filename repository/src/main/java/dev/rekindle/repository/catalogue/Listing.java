@@ -67,8 +67,8 @@ public final class Listing {
                 : next(store, prefix, page);
     }
 
-    private static ObjectPage next(ObjectStore store, ObjectPrefix prefix, ObjectPage page)
-            throws ObjectStoreException {
+    /** Returns the following page, and fails if the store repeats itself. */
+    public static ObjectPage next(ObjectStore store, ObjectPrefix prefix, ObjectPage page) throws ObjectStoreException {
         ObjectPage next = store.list(prefix, page.next().orElseThrow());
         if (next.next().equals(page.next())) {
             throw new ObjectStoreException(

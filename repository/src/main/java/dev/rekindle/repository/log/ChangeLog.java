@@ -48,8 +48,13 @@ public record ChangeLog(
 
     /** Lists all segments in order, which takes a request for every thousand. */
     public List<ListedSegment> list() throws ObjectStoreException {
+        return segments(Listing.all(store, BackupKeys.logOf(directory)));
+    }
+
+    List<ListedSegment> segments(List<StoredObject> objects) {
         ObjectPrefix log = BackupKeys.logOf(directory);
-        return Listing.all(store, log).stream()
+        return objects.stream()
+                .filter(object -> log.contains(object.key()))
                 .flatMap(object -> SegmentId.parse(
                         object.key().value().substring(log.value().length()))
                         .map(id -> new ListedSegment(id, object))

@@ -1,6 +1,7 @@
 package dev.rekindle.repository.log;
 
 import java.io.IOException;
+import java.util.Optional;
 
 /** A change log cannot give what was asked for. The message is for users. */
 public final class LogException extends IOException {
@@ -21,19 +22,37 @@ public final class LogException extends IOException {
         LATER_FORMAT
     }
 
+    /** The object that a replay cannot use: a segment, or else its base. */
+    public record Damage(Optional<SegmentId> segment, String explanation) {}
+
     private final Reason reason;
+    private final transient Optional<Damage> damage;
 
     /** Creates an exception. The message names the cause and the next step. */
     public LogException(Reason reason, String message) {
         super(message);
         this.reason = reason;
+        this.damage = Optional.empty();
+    }
+
+    private LogException(Damage damage) {
+        super(damage.explanation() + "; restore a time before it, or after the next full backup");
+        this.reason = Reason.DAMAGED;
+        this.damage = Optional.of(damage);
     }
 
     static LogException damaged(SegmentId id, String why) {
-        return new LogException(
-                Reason.DAMAGED,
-                "segment " + id.path() + " cannot be trusted: " + why
-                        + "; restore a time before it, or after the next full backup");
+        return new LogException(new Damage(Optional.of(id), "segment " + id.path() + " cannot be trusted: " + why));
+    }
+
+    /** Reports a full backup that does not match its manifest. */
+    public static LogException damagedBase(String explanation) {
+        return new LogException(new Damage(Optional.empty(), explanation));
+    }
+
+    /** Returns the damaged object, if one is to blame. */
+    public Optional<Damage> damage() {
+        return damage;
     }
 
     /** Returns the category of the failure. */

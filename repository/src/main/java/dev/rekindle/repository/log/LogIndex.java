@@ -4,6 +4,7 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.repository.catalogue.BackupState;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.catalogue.CatalogueReader;
+import dev.rekindle.repository.history.Observation;
 import dev.rekindle.repository.log.RestoreWindow.Gap;
 import dev.rekindle.repository.log.RestoreWindow.Range;
 import dev.rekindle.repository.manifest.Manifest;
@@ -33,14 +34,8 @@ public final class LogIndex {
 
     private static final String NO_BASE = "no full backup precedes these changes";
 
-    /**
-     * A run with at least one backup.
-     *
-     * @param bases oldest first
-     */
-    record Restorable(SegmentRun run, List<CatalogueEntry> bases, Range range) {}
-
-    private interface Search<T> {
+    /** Reads headers. */
+    public interface Search<T> {
         T run() throws IOException;
     }
 
@@ -51,9 +46,9 @@ public final class LogIndex {
     private final Map<SegmentId, SegmentHeader> headers = new HashMap<>();
     private final NavigableMap<SegmentId, LogException> damaged = new TreeMap<>();
 
-    private LogIndex(ChangeLog log, Collection<CatalogueEntry> entries) throws IOException {
+    private LogIndex(ChangeLog log, List<ListedSegment> listed, Collection<CatalogueEntry> entries) {
         this.log = log;
-        this.listed = log.list();
+        this.listed = listed;
         this.suspects = entries.stream()
                 .filter(entry -> entry.state() instanceof BackupState.Suspect
                         && entry.directory().equals(log.directory().value()))
@@ -76,7 +71,20 @@ public final class LogIndex {
 
     /** Lists the log. Of the entries, only verified backups in its directory count. */
     public static LogIndex of(ChangeLog log, Collection<CatalogueEntry> entries) throws IOException {
-        return new LogIndex(log, entries);
+        return new LogIndex(log, log.list(), entries);
+    }
+
+    /** Matches the same listing with other backups. */
+    public LogIndex with(Collection<CatalogueEntry> entries) {
+        var other = new LogIndex(log, listed, entries);
+        other.headers.putAll(headers);
+        other.damaged.putAll(damaged);
+        return other;
+    }
+
+    /** Leaves out a segment whose damage only a reader of its changes could find. */
+    public void exclude(SegmentId segment, LogException damage) {
+        damaged.put(segment, damage);
     }
 
     /** Returns the log. */
@@ -122,9 +130,9 @@ public final class LogIndex {
     /** Returns what can be restored. */
     public RestoreWindow window() throws IOException {
         return aroundDamage(() -> {
-            List<Restorable> parts = restorable();
+            List<RestorableRun> parts = restorable();
             return new RestoreWindow(
-                    parts.stream().map(Restorable::range).toList(),
+                    parts.stream().map(RestorableRun::range).toList(),
                     gaps(parts),
                     listed.size(),
                     listed.stream()
@@ -138,7 +146,34 @@ public final class LogIndex {
         return aroundDamage(() -> new PointSearch(this).resolve(point));
     }
 
-    List<Restorable> restorable() throws IOException {
+    /** Returns what each timeline shows of its etcd, by name and oldest first. */
+    public Map<String, Observation> timelines() throws IOException {
+        var firsts = new HashMap<String, SegmentHeader>();
+        var timelines = new TreeMap<String, Observation>();
+        for (SegmentRun run : runs()) {
+            String name = run.first().id().timeline();
+            timelines.put(name, LogOutline.observe(log, firsts.computeIfAbsent(name, _ -> run.first()), run.last()));
+        }
+        return timelines;
+    }
+
+    /** Returns the gap after the last restorable change, if more was recorded. */
+    public Optional<Gap> lostEnd() throws IOException {
+        return hasLostEnd(restorable()) ? Optional.of(window().gaps().getLast()) : Optional.empty();
+    }
+
+    private boolean hasLostEnd(List<RestorableRun> parts) {
+        return !listed.isEmpty()
+                && (parts.isEmpty()
+                        || !parts.getLast()
+                                .run()
+                                .last()
+                                .id()
+                                .equals(listed.getLast().id()));
+    }
+
+    /** Returns the runs that have a backup, oldest first. */
+    public List<RestorableRun> restorable() throws IOException {
         return aroundDamage(() -> {
             List<SegmentRun> runs = runs();
             var bases = new HashMap<SegmentRun, List<CatalogueEntry>>();
@@ -158,12 +193,12 @@ public final class LogIndex {
                         .forEach(run -> bases.computeIfAbsent(run, _ -> new ArrayList<>())
                                 .add(backup));
             }
-            var parts = new ArrayList<Restorable>();
+            var parts = new ArrayList<RestorableRun>();
             for (SegmentRun run : runs) {
                 List<CatalogueEntry> own = bases.get(run);
                 if (own != null) {
                     own.sort(Comparator.comparingLong(LogIndex::revision));
-                    parts.add(new Restorable(run, own, range(run, own.getFirst())));
+                    parts.add(new RestorableRun(run, own, range(run, own.getFirst())));
                 }
             }
             return parts;
@@ -183,11 +218,11 @@ public final class LogIndex {
                 run.last().lastRevision());
     }
 
-    private List<Gap> gaps(List<Restorable> parts) throws IOException {
+    private List<Gap> gaps(List<RestorableRun> parts) throws IOException {
         List<SegmentRun> runs = runs();
         var gaps = new ArrayList<Gap>();
         for (int i = 0; i < parts.size(); i++) {
-            Restorable part = parts.get(i);
+            RestorableRun part = parts.get(i);
             if (i > 0) {
                 gaps.add(gapAfter(parts.get(i - 1), part.range().from(), runs));
             } else if (!part.run().first().equals(runs.getFirst().first())
@@ -198,13 +233,7 @@ public final class LogIndex {
                         NO_BASE));
             }
         }
-        if (!listed.isEmpty()
-                && (parts.isEmpty()
-                        || !parts.getLast()
-                                .run()
-                                .last()
-                                .id()
-                                .equals(listed.getLast().id()))) {
+        if (hasLostEnd(parts)) {
             Instant end = RestoreWindow.roundUp(time(listed.getLast(), SegmentHeader::end));
             gaps.add(
                     parts.isEmpty()
@@ -221,7 +250,7 @@ public final class LogIndex {
         return damaged.containsKey(segment.id()) ? segment.object().lastModified() : field.apply(header(segment));
     }
 
-    private Gap gapAfter(Restorable part, Instant end, List<SegmentRun> runs) {
+    private Gap gapAfter(RestorableRun part, Instant end, List<SegmentRun> runs) {
         SegmentId last = part.run().last().id();
         Optional<SegmentHeader> next = runs.stream()
                 .map(SegmentRun::first)
@@ -239,11 +268,11 @@ public final class LogIndex {
     }
 
     private static String cause(LogException damage) {
-        return String.valueOf(damage.getMessage()).split(";", 2)[0];
+        return damage.damage().orElseThrow().explanation();
     }
 
     /** Repeats a search without the damaged segment that it met, so that damage costs only the times that depend on it. */
-    private <T> T aroundDamage(Search<T> search) throws IOException {
+    public <T> T aroundDamage(Search<T> search) throws IOException {
         while (true) {
             int known = damaged.size();
             try {

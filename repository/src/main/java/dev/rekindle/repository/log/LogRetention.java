@@ -7,7 +7,6 @@ import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.catalogue.Listing;
-import dev.rekindle.repository.log.LogIndex.Restorable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +33,7 @@ public record LogRetention(Set<ObjectKey> bases, List<ListedSegment> expired) {
 
     /** Plans without changing anything. */
     public static LogRetention plan(LogIndex index, Instant now, Duration window) throws IOException {
-        List<Restorable> parts = index.restorable();
+        List<RestorableRun> parts = index.restorable();
         if (index.backups().isEmpty()) {
             return new LogRetention(Set.of(), List.of());
         }
@@ -50,7 +49,7 @@ public record LogRetention(Set<ObjectKey> bases, List<ListedSegment> expired) {
                 Collections.min(List.of(start, index.backups().getLast().time()));
         var bases = new HashSet<ObjectKey>();
         var needed = new ArrayList<SegmentId>();
-        for (Restorable part : parts) {
+        for (RestorableRun part : parts) {
             if (!part.run().last().end().isBefore(cutoff)) {
                 long oldest = part.run()
                         .markBefore(mark -> mark.answered().isAfter(start))

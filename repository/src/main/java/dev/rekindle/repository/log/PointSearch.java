@@ -3,7 +3,6 @@ package dev.rekindle.repository.log;
 import dev.rekindle.objectstore.KeySyntax;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.catalogue.SuspectMark;
-import dev.rekindle.repository.log.LogIndex.Restorable;
 import dev.rekindle.repository.log.RestoreWindow.Range;
 import dev.rekindle.snapshot.HashKv;
 import java.io.IOException;
@@ -29,7 +28,7 @@ final class PointSearch {
 
     private final LogIndex index;
     private final RestoreWindow window;
-    private final List<Restorable> parts;
+    private final List<RestorableRun> parts;
     private final List<String> warnings = new ArrayList<>();
 
     PointSearch(LogIndex index) throws IOException {
@@ -54,14 +53,14 @@ final class PointSearch {
     }
 
     private ReplayPlan atTime(Instant time) throws IOException {
-        List<Restorable> found = parts.stream()
+        List<RestorableRun> found = parts.stream()
                 .filter(part -> !time.isBefore(part.range().from())
                         && !time.isAfter(part.range().to()))
                 .toList();
         if (found.isEmpty()) {
             throw outside(time);
         }
-        Restorable part = found.getLast();
+        RestorableRun part = found.getLast();
         if (found.size() > 1) {
             warnings.add("several timelines contain " + time + "; the newest is used, "
                     + part.range().timeline());
@@ -99,7 +98,7 @@ final class PointSearch {
     }
 
     private ReplayPlan atRevision(long revision, Optional<String> timeline) throws IOException {
-        List<Restorable> found = parts.stream()
+        List<RestorableRun> found = parts.stream()
                 .filter(part -> revision >= part.range().firstRevision()
                         && revision <= part.range().lastRevision())
                 .filter(part -> timeline.map(part.range().timeline()::equals).orElse(true))
@@ -124,10 +123,10 @@ final class PointSearch {
                         .sent());
     }
 
-    private static String describe(List<Restorable> some) {
+    private static String describe(List<RestorableRun> some) {
         return some.reversed().stream()
                 .limit(8)
-                .map(Restorable::range)
+                .map(RestorableRun::range)
                 .map(range ->
                         range.firstRevision() + " to " + range.lastRevision() + " in timeline " + range.timeline())
                 .collect(Collectors.joining(", "));
@@ -135,7 +134,7 @@ final class PointSearch {
 
     /** Refuses if something newer exists, so that the end is never taken for the newest data by mistake. */
     private ReplayPlan atEnd() throws IOException {
-        Restorable part = parts.getLast();
+        RestorableRun part = parts.getLast();
         Range range = part.range();
         if (!part.run().last().id().equals(index.segments().getLast().id())) {
             throw refusal("the changes after " + range.to() + " cannot be restored: "
@@ -160,7 +159,7 @@ final class PointSearch {
                 part, range.lastRevision(), part.run().last().marks().getLast().sent());
     }
 
-    private ReplayPlan plan(Restorable part, long revision, Instant time) throws IOException {
+    private ReplayPlan plan(RestorableRun part, long revision, Instant time) throws IOException {
         CatalogueEntry base = part.bases().reversed().stream()
                 .filter(each -> LogIndex.revision(each) <= revision)
                 .findFirst()

@@ -10,6 +10,7 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.repository.encoding.DataKey;
 import dev.rekindle.repository.encoding.Decoding;
+import dev.rekindle.repository.encoding.EncodingException;
 import dev.rekindle.repository.encoding.KeyCheck;
 import dev.rekindle.repository.encoding.Sha256;
 import dev.rekindle.repository.log.ChangeLog;
@@ -158,6 +159,10 @@ public final class SnapshotBuilder {
             if (plan.manifest().encoding().isPresent()) {
                 try (Decoding decoded = Decoding.open(stored, plan.manifest(), key)) {
                     transfer(decoded, Map.of("replay-write", write));
+                } catch (EncodingException e) {
+                    throw e.reason() == EncodingException.Reason.OBJECT_DAMAGED
+                            ? LogException.damagedBase(object.key() + " cannot be decoded: " + e.getMessage())
+                            : e;
                 }
                 return;
             }
@@ -165,10 +170,7 @@ public final class SnapshotBuilder {
             var digest = new Sha256();
             transfer(stored, Map.of("replay-write", write, "replay-digest", (bytes, _) -> digest.update(bytes)));
             if (!digest.hex().equals(plan.manifest().object().sha256())) {
-                throw new LogException(
-                        LogException.Reason.DAMAGED,
-                        object.key()
-                                + " does not have the SHA-256 of its manifest; restore a time before it, or after the next full backup");
+                throw LogException.damagedBase(object.key() + " does not have the SHA-256 of its manifest");
             }
         }
     }

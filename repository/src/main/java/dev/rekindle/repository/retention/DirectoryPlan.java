@@ -5,10 +5,8 @@ import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.catalogue.BackupState;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
-import dev.rekindle.repository.history.AlternatingClusters;
-import dev.rekindle.repository.history.BackupSummary;
-import dev.rekindle.repository.history.RestoredClusters;
-import dev.rekindle.repository.history.RevisionRegression;
+import dev.rekindle.repository.history.History;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.snapshot.Sizes;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 
 /**
  * Applies a policy to the backups of one directory. {@link DeletionBatch} then applies confirmation and the per-run limit.
@@ -32,8 +29,7 @@ final class DirectoryPlan {
     private final RuleEvaluation evaluation;
     private final RuleEvaluation evaluationWithLost;
     private final Optional<String> blockedReason;
-    private final List<BackupSummary> summaries;
-    private final Optional<AlternatingClusters> twoClusters;
+    private final History history;
 
     sealed interface Verdict {
         /** The entry is not deleted. */
@@ -53,7 +49,7 @@ final class DirectoryPlan {
             List<CatalogueEntry> newestFirst,
             Instant now,
             Optional<String> skew,
-            RestoredClusters restored) {
+            List<HistoryRecord> records) {
         this.policy = policy;
         this.now = now;
         this.newestFirst = newestFirst;
@@ -64,8 +60,8 @@ final class DirectoryPlan {
         this.evaluationWithLost =
                 everVerified.size() == verified.size() ? evaluation : RuleEvaluation.of(policy, everVerified, now);
         this.blockedReason = skew.or(this::datedInTheFuture).or(this::newestUnverified);
-        this.summaries = restored.withoutRolledBack(CatalogueEntry.summarize(verified));
-        this.twoClusters = AlternatingClusters.find(restored.withoutRestored(summaries));
+        this.history = new History(
+                verified.stream().flatMap(entry -> entry.observation().stream()).toList(), records);
         keepVerified();
     }
 
@@ -113,9 +109,10 @@ final class DirectoryPlan {
     List<String> notes() {
         var notes = new ArrayList<String>();
         blockedReason.ifPresent(notes::add);
-        twoClusters.ifPresent(both -> notes.add(both.explanation()
-                + ", so the last backup before each switch is kept; give each cluster its own directory. Ignore this if"
-                + " one cluster was restored and then recreated"));
+        history.alternation()
+                .ifPresent(both -> notes.add(both.explanation()
+                        + ", so the last backup before each switch is kept; give each cluster its own directory. Ignore this if"
+                        + " one cluster was restored and then recreated"));
         OptionalLong max = policy.limits().maxTotalSize();
         long kept = verified.stream()
                 .filter(entry -> keep.containsKey(entry.key()))
@@ -157,24 +154,7 @@ final class DirectoryPlan {
         verified.stream()
                 .filter(CatalogueEntry::logBase)
                 .forEach(entry -> keepBecause(entry.key(), "the continuous backup builds on it"));
-        keepBeforeRegressions(summaries);
-        if (twoClusters.isPresent()) {
-            AlternatingClusters.lastBeforeEachSwitch(summaries)
-                    .forEach(last -> keepBecause(
-                            new ObjectKey(last.name()),
-                            "the last backup of cluster " + last.clusterId() + " before a switch to another cluster"));
-            summaries.stream()
-                    .collect(Collectors.groupingBy(BackupSummary::clusterId))
-                    .values()
-                    .forEach(this::keepBeforeRegressions);
-        }
-    }
-
-    private void keepBeforeRegressions(List<BackupSummary> backups) {
-        RevisionRegression.lastBefore(backups)
-                .forEach(before -> keepBecause(
-                        new ObjectKey(before.name()),
-                        "the last backup before etcd restarted empty or was restored to an earlier state"));
+        history.forEachNeeded((backup, reason) -> keepBecause(new ObjectKey(backup.name()), reason));
     }
 
     private void keepBecause(ObjectKey key, String reason) {

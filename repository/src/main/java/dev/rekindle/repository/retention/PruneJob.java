@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Deletes backups that two retention passes have selected. The passes are far enough apart for a user to notice a wrong
@@ -45,7 +46,10 @@ public final class PruneJob {
         Optional<Duration> skew = store.probe(catalogue.prefix()).clockSkew();
         var passes = new DeletionConfirmation.TwoPasses(second ? previous : Candidates.NONE);
         RetentionPlan plan = CopiedBackups.plan(
-                store, catalogue.entries(), entries -> RetentionPlan.of(policy, entries, now, skew, passes));
+                store,
+                catalogue.entries(),
+                entries -> RetentionPlan.of(
+                        policy, entries, now, skew, passes, catalogue.history().records()));
         PruneReport report = new Prune(store, _ -> {}).run(plan);
         if (second) {
             previous = plan.candidates();
@@ -59,7 +63,14 @@ public final class PruneJob {
         RetentionPlan plan = CopiedBackups.plan(
                 store,
                 catalogue.entries(),
-                entries -> RetentionPlan.forRoom(policy, entries, clock.instant(), missingBytes));
+                entries -> RetentionPlan.forRoom(
+                        policy,
+                        entries,
+                        clock.instant(),
+                        missingBytes,
+                        Optional.empty(),
+                        catalogue.history().records(),
+                        Set.of()));
         return new Pass(new Prune(store, _ -> {}).run(plan), plan.notes());
     }
 

@@ -2,7 +2,7 @@ package dev.rekindle.repository.retention;
 
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
-import dev.rekindle.repository.history.RestoredClusters;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.repository.retention.DirectoryPlan.Verdict;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +56,7 @@ public record RetentionPlan(
     /**
      * Creates a plan without information about restores.
      *
-     * @see #of(RetentionPolicy, Collection, Instant, Optional, Passes, RestoredClusters)
+     * @see #of(RetentionPolicy, Collection, Instant, Optional, DeletionConfirmation, List)
      */
     public static RetentionPlan of(
             RetentionPolicy policy,
@@ -64,7 +64,7 @@ public record RetentionPlan(
             Instant now,
             Optional<Duration> storeClockSkew,
             DeletionConfirmation passes) {
-        return of(policy, entries, now, storeClockSkew, passes, RestoredClusters.NONE_KNOWN);
+        return of(policy, entries, now, storeClockSkew, passes, List.of());
     }
 
     /**
@@ -80,15 +80,15 @@ public record RetentionPlan(
             Instant now,
             Optional<Duration> storeClockSkew,
             DeletionConfirmation passes,
-            RestoredClusters restored) {
+            List<HistoryRecord> records) {
         Optional<String> skew = skew(policy, storeClockSkew);
         List<CatalogueEntry> newestFirst =
                 entries.stream().sorted(CatalogueEntry.NEWEST_FIRST).toList();
         var directories = new TreeMap<String, DirectoryPlan>();
         newestFirst.stream()
                 .collect(Collectors.groupingBy(CatalogueEntry::directory))
-                .forEach((name, inside) ->
-                        directories.put(name, new DirectoryPlan(policy, inside, now, skew, restored)));
+                .forEach(
+                        (name, inside) -> directories.put(name, new DirectoryPlan(policy, inside, now, skew, records)));
         List<EvaluatedEntry> judged = newestFirst.stream()
                 .map(entry -> new EvaluatedEntry(
                         entry,
@@ -119,7 +119,7 @@ public record RetentionPlan(
      */
     public static RetentionPlan forRoom(
             RetentionPolicy policy, Collection<CatalogueEntry> entries, Instant now, long missingBytes) {
-        return forRoom(policy, entries, now, missingBytes, Optional.empty(), RestoredClusters.NONE_KNOWN, Set.of());
+        return forRoom(policy, entries, now, missingBytes, Optional.empty(), List.of(), Set.of());
     }
 
     /**
@@ -133,11 +133,11 @@ public record RetentionPlan(
             Instant now,
             long missingBytes,
             Optional<Duration> storeClockSkew,
-            RestoredClusters restored,
+            List<HistoryRecord> records,
             Set<ObjectKey> needed) {
         var markOnly = new DeletionConfirmation.TwoPasses(Candidates.NONE);
         return RoomPlan.of(
-                policy, rules -> of(rules, entries, now, storeClockSkew, markOnly, restored), missingBytes, needed);
+                policy, rules -> of(rules, entries, now, storeClockSkew, markOnly, records), missingBytes, needed);
     }
 
     /** Returns the deletions of this run, oldest first. */

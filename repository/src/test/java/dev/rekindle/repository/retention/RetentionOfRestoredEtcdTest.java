@@ -3,7 +3,7 @@ package dev.rekindle.repository.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.repository.catalogue.CatalogueEntry;
-import dev.rekindle.repository.history.RestoredClusters;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.repository.retention.RetentionPolicy.Guards;
 import dev.rekindle.repository.retention.RetentionPolicy.Keep;
 import dev.rekindle.repository.retention.RetentionPolicy.Limits;
@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +24,8 @@ class RetentionOfRestoredEtcdTest {
     private static final Instant NOW = Instant.parse("2026-11-26T12:00:00Z");
     private static final RetentionPolicy LAST = new RetentionPolicy(
             Keep.last(1), Limits.NONE, new Guards(1, Duration.ofHours(24), Duration.ofMinutes(5), 25));
-    private static final RestoredClusters KNOWN = new RestoredClusters(Set.of("b", "c"), Set.of("f"));
+    private static final List<HistoryRecord> KNOWN =
+            List.of(restored("b"), restored("c"), HistoryRecord.undone(NOW, "f"));
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource({
@@ -49,10 +49,10 @@ class RetentionOfRestoredEtcdTest {
     @ParameterizedTest
     @CsvSource({"a20 a2 b1020 a3 c2020 c2021, a20 a2 b1020 a3 c2021", "a10 a20 f1020 a21 a22, a20 f1020 a22"})
     void keepsMoreIfRestoresAreUnknown(String backups, String stays) {
-        assertThat(left(plan(backups, RestoredClusters.NONE_KNOWN))).isEqualTo(stays);
+        assertThat(left(plan(backups, List.of()))).isEqualTo(stays);
     }
 
-    private static RetentionPlan plan(String backups, RestoredClusters restored) {
+    private static RetentionPlan plan(String backups, List<HistoryRecord> restored) {
         var entries = new ArrayList<CatalogueEntry>();
         for (String backup : backups.split(" ", -1)) {
             entries.add(Entries.completeOf(
@@ -70,5 +70,9 @@ class RetentionOfRestoredEtcdTest {
                 .filter(decided -> decided.decision() instanceof Decision.Keep)
                 .map(decided -> decided.entry().key().value().replaceAll("ns/main/|\\.db", ""))
                 .collect(Collectors.joining(" "));
+    }
+
+    private static HistoryRecord restored(String clusterId) {
+        return new HistoryRecord(HistoryRecord.Kind.RESTORED, NOW, clusterId, 0, true, Optional.empty());
     }
 }

@@ -3,7 +3,6 @@ package dev.rekindle.repository.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.repository.catalogue.CatalogueEntry;
-import dev.rekindle.repository.history.RestoredClusters;
 import dev.rekindle.repository.retention.RetentionPolicy.Guards;
 import dev.rekindle.repository.retention.RetentionPolicy.Keep;
 import java.time.Duration;
@@ -72,7 +71,7 @@ class RoomPlanTest {
                         history.now(),
                         seed % 5 * SIZE,
                         history.skew(),
-                        RestoredClusters.NONE_KNOWN,
+                        List.of(),
                         Set.of());
                 for (var deletion : plan.deletions()) {
                     CatalogueEntry entry = deletion.entry();

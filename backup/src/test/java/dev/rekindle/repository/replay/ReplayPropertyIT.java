@@ -1,4 +1,4 @@
-package dev.rekindle.backup.replay;
+package dev.rekindle.repository.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

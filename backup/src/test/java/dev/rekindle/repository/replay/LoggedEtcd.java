@@ -1,4 +1,4 @@
-package dev.rekindle.backup.replay;
+package dev.rekindle.repository.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,10 +29,6 @@ import dev.rekindle.repository.log.SegmentHeader;
 import dev.rekindle.repository.log.SegmentId;
 import dev.rekindle.repository.log.TimeMark;
 import dev.rekindle.repository.manifest.Manifest;
-import dev.rekindle.repository.replay.BaseSnapshot;
-import dev.rekindle.repository.replay.ReplayResult;
-import dev.rekindle.repository.replay.SnapshotBuilder;
-import dev.rekindle.repository.replay.StoredRow;
 import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.Revision;
 import dev.rekindle.snapshot.SnapshotFile;

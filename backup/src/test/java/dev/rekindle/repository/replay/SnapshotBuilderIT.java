@@ -1,4 +1,4 @@
-package dev.rekindle.backup.replay;
+package dev.rekindle.repository.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,10 +9,6 @@ import dev.rekindle.repository.encoding.ObjectEncoding;
 import dev.rekindle.repository.log.Change;
 import dev.rekindle.repository.log.ReplayPlan;
 import dev.rekindle.repository.log.SegmentHeader;
-import dev.rekindle.repository.replay.BaseSnapshot;
-import dev.rekindle.repository.replay.BulkLoader;
-import dev.rekindle.repository.replay.ReplayResult;
-import dev.rekindle.repository.replay.SnapshotBuilder;
 import dev.rekindle.snapshot.Lease;
 import dev.rekindle.snapshot.Revision;
 import dev.rekindle.snapshot.SnapshotFile;

@@ -1,4 +1,4 @@
-package dev.rekindle.backup.replay;
+package dev.rekindle.repository.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,8 +15,6 @@ import dev.rekindle.repository.encoding.Sha256;
 import dev.rekindle.repository.log.Change;
 import dev.rekindle.repository.log.LoggedRevision;
 import dev.rekindle.repository.log.RestorePoint;
-import dev.rekindle.repository.replay.ReplayResult;
-import dev.rekindle.repository.replay.SnapshotBuilder;
 import dev.rekindle.snapshot.KeyValue;
 import dev.rekindle.testing.Bytes;
 import dev.rekindle.testing.Core;

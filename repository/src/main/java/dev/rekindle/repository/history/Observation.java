@@ -1,0 +1,52 @@
+package dev.rekindle.repository.history;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * What a backup or a timeline shows of an etcd.
+ *
+ * @param name unique, and fit for a message
+ * @param writer the times of observations with the same directory and writer are taken to be from one clock
+ */
+public record Observation(
+        String name,
+        String directory,
+        String writer,
+        String clusterId,
+        Instant from,
+        Instant to,
+        long firstRevision,
+        long lastRevision) {
+    /** How far the clocks of two machines may differ. */
+    static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
+
+    /** Returns one moment of a timeline. */
+    public Observation at(Instant time, long revision) {
+        return new Observation(name, directory, writer, clusterId, time, time, revision, revision);
+    }
+
+    boolean isSameCluster(Observation other) {
+        return clusterId.equals(other.clusterId);
+    }
+
+    /** Returns whether this is later than the other, and yet has a lower revision. */
+    boolean wentBackFrom(Observation earlier) {
+        boolean mayBeSkew = isSameCluster(earlier)
+                && !isFarBelow(earlier)
+                && !(directory.equals(earlier.directory) && writer.equals(earlier.writer));
+        return firstRevision < earlier.lastRevision
+                && earlier.to.plus(mayBeSkew ? CLOCK_TOLERANCE : Duration.ZERO).isBefore(from);
+    }
+
+    /** An emptied etcd loses most of its revisions. A wrong clock or a restore of a recent backup loses few. */
+    boolean isFarBelow(Observation earlier) {
+        return firstRevision <= earlier.lastRevision / 2;
+    }
+
+    /** Returns whether this was still seen after the other had begun. */
+    boolean outlastsStartOf(Observation other) {
+        boolean mayBeSkew = !directory.equals(other.directory) && from.isBefore(other.from);
+        return to.isAfter(other.from.plus(mayBeSkew ? CLOCK_TOLERANCE : Duration.ZERO));
+    }
+}
