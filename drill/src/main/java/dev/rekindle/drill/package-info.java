@@ -1,7 +1,7 @@
 /**
  * Disaster recovery drills against a real etcd.
  *
- * <p>{@link dev.rekindle.recovery.drill.Drill} runs the steps and produces a {@link dev.rekindle.backup.drill.DrillReport},
+ * <p>{@link dev.rekindle.drill.Drill} runs the steps and produces a {@link dev.rekindle.drill.check.DrillReport},
  * which can be rendered as HTML or JUnit XML. A drill only changes etcd processes and objects that it created.
  */
 @NullMarked

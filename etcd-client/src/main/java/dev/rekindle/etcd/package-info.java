@@ -1,5 +1,5 @@
 /**
- * A small client for etcd's v3 API, with one {@link dev.rekindle.backup.etcd.EtcdConnection} per endpoint, a deadline
+ * A small client for etcd's v3 API, with one {@link dev.rekindle.etcd.EtcdConnection} per endpoint, a deadline
  * on every call and actionable errors. It uses grpc-java and jetcd (docs/decisions/0002).
  */
 @NullMarked

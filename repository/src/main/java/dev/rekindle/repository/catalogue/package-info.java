@@ -1,6 +1,6 @@
 /**
  * Lists the objects under a prefix, matches them with manifests and classifies them. The entry point is {@link
- * dev.rekindle.backup.catalogue.CatalogueReader}. This package never writes to a store.
+ * dev.rekindle.repository.catalogue.CatalogueReader}. This package never writes to a store.
  */
 @NullMarked
 package dev.rekindle.repository.catalogue;

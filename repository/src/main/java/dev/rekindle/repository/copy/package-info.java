@@ -1,4 +1,4 @@
-/** Verified copies of backups between stores. See {@link dev.rekindle.backup.copy.BackupCopy}. */
+/** Verified copies of backups between stores. See {@link dev.rekindle.repository.copy.BackupCopy}. */
 @NullMarked
 package dev.rekindle.repository.copy;
 
