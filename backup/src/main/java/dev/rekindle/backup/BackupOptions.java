@@ -22,7 +22,8 @@ import java.util.Optional;
  *     network store or an encoded object, the hash is skipped.
  * @param spool a disk buffer for a slow store; without it, etcd waits
  * @param controlPlane the node whose files belong to the backup
- * @param history what was done to this etcd; the backup publishes it, but a restore only while its cluster serves
+ * @param history what was done to this etcd; the backup publishes it, but a restore only while its cluster serves, and an
+ *     undo only while another one does
  */
 @RecordBuilder
 public record BackupOptions(

@@ -133,8 +133,14 @@ final class SnapshotAttempt {
     /** Precedes the manifest, so that no reader sees the backup without its explanation. */
     private void publishHistory() throws IOException {
         for (HistoryRecord record : request.options().history()) {
-            if (record.kind() != HistoryRecord.Kind.RESTORED
-                    || record.clusterId().equals(origin.cluster().hexId())) {
+            boolean serves = record.clusterId().equals(origin.cluster().hexId());
+            boolean holds = switch (record.kind()) {
+                case RESTORED -> serves;
+                // The undo of a minority leaves the restored cluster alive.
+                case UNDONE -> !serves && request.options().quorum() == Quorum.REQUIRED;
+                case ACCEPTED -> true;
+            };
+            if (holds) {
                 StoredHistory.publish(
                         store, BackupKeys.directoryOf(request.keys().object()), record, publisher.signer());
             }

@@ -9,6 +9,7 @@ import dev.rekindle.localize.request.Target;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +22,8 @@ import java.util.Optional;
  * @param backup the key of the backup in the request's store, for {@link Role#FIRST}
  * @param members of the cluster that this node becomes a member of, as {@code --initial-cluster}
  * @param clusterId of that cluster, in hex
+ * @param begun the time; earlier releases wrote none
+ * @param undone present once the old data is back
  */
 record Journal(
         int format,
@@ -35,7 +38,9 @@ record Journal(
         String members,
         String clusterId,
         String dataDir,
-        Optional<String> walDir) {
+        Optional<String> walDir,
+        Optional<String> begun,
+        Optional<Undone> undone) {
     static final int FORMAT = 1;
 
     /** The names are stored. */
@@ -61,10 +66,29 @@ record Journal(
         REJOIN
     }
 
+    /** @param endedCluster whether the restored cluster is known not to go on without this node */
+    record Undone(String time, boolean endedCluster) {}
+
     Journal in(Phase next) {
+        return with(next, begun, undone);
+    }
+
+    /** Notes that the old data is back. The first time stays, because a backup may have published it. */
+    Journal undoneAt(Instant time, boolean othersWereUndone) {
+        Undone first = undone.orElseGet(() -> new Undone(time.toString(), role != Role.REJOIN && peers().size() == 1));
+        return with(phase, begun, Optional.of(new Undone(first.time(), first.endedCluster() || othersWereUndone)));
+    }
+
+    /** Fills in the times that an earlier release has not written. */
+    Journal writtenAt(Instant time) {
+        Journal dated = with(phase, begun.or(() -> Optional.of(time.toString())), undone);
+        return phase == Phase.UNDONE ? dated.undoneAt(time, false) : dated;
+    }
+
+    private Journal with(Phase next, Optional<String> newBegun, Optional<Undone> newUndone) {
         return new Journal(
                 format, number, next, role, machine, token, request, ticket, backup, members, clusterId, dataDir,
-                walDir);
+                walDir, newBegun, newUndone);
     }
 
     boolean isUnfinished() {

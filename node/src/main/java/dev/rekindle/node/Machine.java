@@ -192,7 +192,9 @@ record Machine(Kind kind, Peer self, LocalEtcd etcd, Target target) {
                 Peer.initialCluster(members),
                 Long.toHexString(clusterId),
                 target.dataDir().toString(),
-                target.walDir().map(Path::toString));
+                target.walDir().map(Path::toString),
+                Optional.of(Instant.now().toString()),
+                Optional.empty());
     }
 
     static String newToken() {

@@ -62,6 +62,7 @@ record NodeBackups(Session session) {
             BackupOptions options = BackupOptions.DEFAULTS
                     .withComparison(BackupOptions.Comparison.SKIP)
                     .withDiscovery(MemberDiscovery.NAMED_ONLY)
+                    .withHistory(NodeHistory.read(session.root()))
                     .withControlPlane(Optional.of(ControlPlaneNode.detect(session.root(), List.of())));
             return backUp(
                     session.root().resolve(ControlPlaneNames.DIRECTORY),

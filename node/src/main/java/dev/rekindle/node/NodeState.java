@@ -22,7 +22,7 @@ import java.util.Optional;
 
 /** The node's journals and working files. One command at a time holds it. */
 final class NodeState implements AutoCloseable {
-    private static final String DIRECTORY = "/var/lib/rekindle-node";
+    static final String DIRECTORY = "/var/lib/rekindle-node";
     private static final JsonMapper JSON = JsonMapper.builder()
             .addModule(new Jdk8Module())
             .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
@@ -70,23 +70,29 @@ final class NodeState implements AutoCloseable {
     /** Returns all journals, newest first. */
     List<Journal> journals() throws IOException {
         List<Journal> journals = new ArrayList<>();
-        for (String name : new PosixDisk().list(directory)) {
-            if (name.matches("journal-\\d+\\.json")) {
-                journals.add(read(directory.resolve(name)));
-            }
+        for (Path file : journalFiles(directory)) {
+            journals.add(read(file));
         }
-        journals.sort(Comparator.comparingInt(Journal::number).reversed());
         return journals;
     }
 
-    private static Journal read(Path file) throws IOException {
+    /** Lists the journals, newest first. Each is replaced atomically, so a reader needs no lock. */
+    static List<Path> journalFiles(Path directory) throws IOException {
+        return new PosixDisk().list(directory).stream()
+                .filter(name -> name.matches("journal-\\d+\\.json"))
+                .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()).reversed())
+                .map(directory::resolve)
+                .toList();
+    }
+
+    static Journal read(Path file) throws IOException {
         try {
             JsonNode json = JSON.readTree(Files.readAllBytes(file));
             if (json.path("format").asInt() != Journal.FORMAT) {
                 throw new IOException(
                         file + " is not a journal of this release; use the release of rekindle that wrote it");
             }
-            return JSON.treeToValue(json, Journal.class);
+            return JSON.treeToValue(json, Journal.class).writtenAt(Files.getLastModifiedTime(file).toInstant());
         } catch (JsonProcessingException e) {
             throw new IOException(file + " is damaged; delete it, and restore again", e);
         }

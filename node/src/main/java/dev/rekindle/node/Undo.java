@@ -10,8 +10,10 @@ import dev.rekindle.source.failure.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Puts back the data that this node's last restore has replaced. It deletes nothing. */
@@ -53,6 +55,8 @@ record Undo(Session session) {
         for (Journal journal : journals) {
             var _ = Rollback.run(journal.token(), journal.target(), new PosixDisk(), Progress.SILENT);
         }
+        update(journal -> journal.undoneAt(Instant.now(), false));
+        boolean hasOtherMembers = NodeHistory.hasOtherMembers(session.root());
         components.startEtcd();
         if (oldest.peers().size() > 1) {
             session.user()
@@ -63,13 +67,15 @@ record Undo(Session session) {
         try {
             MemberStatus status = startup.awaitEtcd(
                     Optional.empty(), 0, oldest.peers().size() > 1 ? session.timeout() : SINGLE_MEMBER_TIMEOUT);
+            String serving = Long.toHexString(status.clusterId());
+            update(journal -> journal.undoneAt(Instant.now(), hasOtherMembers && !journal.clusterId().equals(serving)));
             NodeOutcome outcome = startup.complete(oldest, status, NodeOutcome.Result.UNDONE);
-            end(journals);
+            update(journal -> journal.in(Journal.Phase.UNDONE));
             return outcome;
         } catch (CommandFailedException e) {
             // The node is as it was, and it may have been broken.
             components.startClients();
-            end(journals);
+            update(journal -> journal.in(Journal.Phase.UNDONE));
             throw e.error()
                     .during("the old data is back, but does not serve")
                     .withNext("undo the other members too, or restore again")
@@ -77,10 +83,10 @@ record Undo(Session session) {
         }
     }
 
-    private void end(List<Journal> journals) throws IOException {
+    private void update(UnaryOperator<Journal> change) throws IOException {
         // The newest comes last, so that an interrupted undo goes on.
-        for (Journal journal : journals.reversed()) {
-            session.state().write(journal.in(Journal.Phase.UNDONE));
+        for (Journal journal : undone(session.state().journals()).reversed()) {
+            session.state().write(change.apply(journal));
         }
     }
 

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -40,6 +41,7 @@ final class BackupLoop {
     private final AgentLink agent;
     private final KeepRun backup;
     private final KeepRecorder recorder;
+    private int reportedUntrusted;
 
     BackupLoop(KeepTask task, Console console, InstantSource clock) throws IOException {
         this.task = task;
@@ -159,7 +161,7 @@ final class BackupLoop {
     private Optional<CatalogueEntry> newest() throws CommandFailedException, IOException {
         try (ObjectStore store = Stores.openDirectory(task.url(), console)) {
             Instant now = clock.instant();
-            Catalogue catalogue = new CatalogueReader(store, Optional.empty()).read(ObjectPrefix.ROOT);
+            Catalogue catalogue = new CatalogueReader(store, task.verifier()).read(ObjectPrefix.ROOT);
             Optional<CatalogueEntry> newest = catalogue.entries().stream()
                     .filter(entry -> entry.verified() && !entry.time().isAfter(now))
                     // The snapshots of an install without the files do not put off the first whole backup.
@@ -172,8 +174,22 @@ final class BackupLoop {
                     .findFirst()
                     .ifPresent(entry -> console.note(
                             "note: " + entry.key() + " does not count as the last backup: " + entry.explanation()));
+            reportUntrusted(catalogue);
             return newest;
         }
+    }
+
+    /** They would otherwise fill the store unnoticed, as after signing was turned on. */
+    private void reportUntrusted(Catalogue catalogue) {
+        List<CatalogueEntry> untrusted = catalogue.entries().stream()
+                .filter(entry -> !entry.signatureCheck().permits())
+                .toList();
+        if (untrusted.size() > reportedUntrusted) {
+            console.note("warning: backups without a valid signature are neither counted nor deleted (" + untrusted.size()
+                    + ", such as " + untrusted.getFirst().key()
+                    + "); pass an earlier key with --verify-key, or delete them when they are no longer needed");
+        }
+        reportedUntrusted = untrusted.size();
     }
 
     private void writeMetrics(Instant due, Optional<CatalogueEntry> newest) throws IOException {

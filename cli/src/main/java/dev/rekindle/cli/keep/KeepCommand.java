@@ -46,6 +46,8 @@ import picocli.CommandLine.Option;
             "With --control-plane, the defaults are --schedule '17 * * * *' --keep-last 24 --keep-daily 7, and --min-free 2GiB for a directory."
                     + " With that retention, the oldest backups give way if the next one would not fit.",
             "",
+            "With --sign-key, only backups with a valid signature count for the schedule, retention, the log and drills. Others are never deleted.",
+            "",
             "With --continuous, it also records every change in change_log/ beside the backups, for rekindle restore --at, and takes a backup whenever"
                     + " the log needs one. In a directory, the log leaves room for the next backup and --min-free, or else a tenth of the volume up to 2GiB."
         },
@@ -72,6 +74,12 @@ public final class KeepCommand implements Subcommand {
 
     @Mixin
     private final BackupOptionsMixin backupOptions = new BackupOptionsMixin();
+
+    @Option(
+            names = "--verify-key",
+            paramLabel = "FILE",
+            description = "With --sign-key: also trust this public key, such as that of the previous signing key. Can be repeated.")
+    private List<Path> verifyKeys = List.of();
 
     @Option(
             names = "--schedule",
@@ -144,6 +152,10 @@ public final class KeepCommand implements Subcommand {
     public void run(Console console) throws Exception {
         Timetable timetable = timetable();
         Optional<Duration> logWindow = logWindow();
+        if (!verifyKeys.isEmpty() && backupOptions.signer().isEmpty()) {
+            throw ErrorReport.usage("--verify-key requires --sign-key", "add it, or no new backup would be trusted")
+                    .asException();
+        }
         BackupJob job = backupOptions.job(etcd, console);
         StoreUrl url = job.url();
         InstantSource clock = InstantSource.system();
@@ -166,7 +178,8 @@ public final class KeepCommand implements Subcommand {
                 Optional.ofNullable(metrics).map(file -> new MetricsFile(file, url.toString())),
                 agentFiles(job),
                 continuous,
-                logWindow);
+                logWindow,
+                verifyKeys);
         try (var drills = new KeepDrills(task, drills(url), console, clock)) {
             drills.start();
             new BackupLoop(task, console, clock).run();

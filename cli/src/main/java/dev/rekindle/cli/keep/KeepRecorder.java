@@ -87,7 +87,7 @@ final class KeepRecorder implements ContinuousBackup.Listener, AutoCloseable {
         if (running != null) {
             running.backup().backupCompleted();
         } else if (window.isPresent()) {
-            var changes = new ChangeLog(store, ObjectPrefix.ROOT);
+            var changes = new ChangeLog(store, ObjectPrefix.ROOT, task.verifier(), List.of());
             LogRetention.plan(LogIndex.read(changes), clock.instant(), window.get())
                     .applyAsAllowed(changes)
                     .ifPresent(denied -> event("old changes stay: " + denied.getMessage()));
@@ -129,7 +129,7 @@ final class KeepRecorder implements ContinuousBackup.Listener, AutoCloseable {
         watching = new CountDownLatch(1);
         ContinuousBackup backup = ContinuousBackup.start(
                 new ContinuousBackup.Config(
-                        new ChangeLog(store, ObjectPrefix.ROOT),
+                        new ChangeLog(store, ObjectPrefix.ROOT, task.verifier(), List.of()),
                         encoding,
                         signer,
                         () -> new ContinuousBackup.Access(

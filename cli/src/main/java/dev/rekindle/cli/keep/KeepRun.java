@@ -13,6 +13,8 @@ import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.catalogue.Catalogue;
 import dev.rekindle.repository.catalogue.CatalogueReader;
+import dev.rekindle.repository.catalogue.StoredHistory;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.retention.PruneJob;
 import dev.rekindle.repository.retention.RetentionPolicy;
@@ -47,7 +49,7 @@ record KeepRun(
                 }
                 BackupResult result = new BackupPipeline(
                                 store, task.backupOptions().signer(), this::onEvent, clock)
-                        .run(request(requested));
+                        .run(task.backupOptions().withHistory(request(requested), console));
                 log.backedUp(task.url().resolve("").toString(), result);
             } finally {
                 agent.running(Optional.empty());
@@ -83,6 +85,12 @@ record KeepRun(
     private void makeRoom(ObjectStore store, long bytes) throws CommandFailedException, IOException {
         FreeSpaceCheck space = task.freeSpace();
         if (!space.hasSpaceFor(bytes)) {
+            // This pass precedes the backup that would publish an undo, and must keep the last backup before that restore.
+            for (HistoryRecord record : task.backupOptions().knownHistory(console)) {
+                if (record.kind() == HistoryRecord.Kind.UNDONE) {
+                    StoredHistory.publish(store, ObjectPrefix.ROOT, record, task.backupOptions().signer());
+                }
+            }
             log.retentionDone(pruneJob.run(store, catalogue(store), retention()));
         }
         if (task.isControlPlane() && !space.hasSpaceFor(bytes)) {
@@ -97,8 +105,8 @@ record KeepRun(
         return agent.schedule().map(KeepPlan.Schedule::retention).orElse(task.retention());
     }
 
-    private static Catalogue catalogue(ObjectStore store) throws IOException {
-        return new CatalogueReader(store, Optional.empty()).read(ObjectPrefix.ROOT);
+    private Catalogue catalogue(ObjectStore store) throws IOException {
+        return new CatalogueReader(store, task.verifier()).read(ObjectPrefix.ROOT);
     }
 
     private void onEvent(BackupEvent event) {

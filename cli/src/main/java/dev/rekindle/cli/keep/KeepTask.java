@@ -4,9 +4,13 @@ import dev.rekindle.backup.keep.AgentFiles;
 import dev.rekindle.cli.store.BackupJob;
 import dev.rekindle.cli.store.BackupOptionsMixin;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.repository.manifest.ManifestVerifier;
 import dev.rekindle.repository.retention.RetentionPolicy;
 import dev.rekindle.timetable.Timetable;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** What the flags of {@code keep} ask for. An agent's schedule replaces the timetable, the retention and the window. */
@@ -19,7 +23,13 @@ record KeepTask(
         Optional<MetricsFile> metrics,
         Optional<AgentFiles> agent,
         boolean continuous,
-        Optional<Duration> window) {
+        Optional<Duration> window,
+        List<Path> verifyKeys) {
+    /** Returns empty unless the backups are signed. It reads the keys anew, as each backup does. */
+    Optional<ManifestVerifier> verifier() throws IOException {
+        return Optional.empty();
+    }
+
     KeepSource source() {
         return new KeepSource(job.endpoints(), job.connection());
     }

@@ -9,6 +9,7 @@ import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.ToolVersion;
 import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.etcd.StreamLimits;
+import dev.rekindle.node.NodeHistory;
 import dev.rekindle.node.controlplane.ControlPlaneNode;
 import dev.rekindle.node.controlplane.DurableFiles;
 import dev.rekindle.node.controlplane.NodeRoot;
@@ -20,10 +21,12 @@ import dev.rekindle.repository.encoding.Compression;
 import dev.rekindle.repository.encoding.ObjectEncoding;
 import dev.rekindle.repository.encoding.RecipientKey;
 import dev.rekindle.repository.encoding.Recipients;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.manifest.ManifestSigner;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
+import dev.rekindle.source.failure.ErrorReports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -33,6 +36,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,6 +64,14 @@ public final class BackupOptionsMixin {
 
     @Mixin
     private final NodeRootOption nodeRoot = new NodeRootOption();
+
+    @Option(
+            names = "--data-dir",
+            paramLabel = "DIR",
+            description =
+                    "etcd's data directory on this machine. If a restore created it, the backups record that. By default it is that of the"
+                            + " process behind a local endpoint.")
+    private Optional<Path> dataDir = Optional.empty();
 
     @Option(
             names = "--name",
@@ -173,6 +185,34 @@ public final class BackupOptionsMixin {
                         .withComparison(notCompared ? Comparison.SKIP : Comparison.COMPARE),
                 Manifest.Subject.NONE,
                 new Manifest.Tool("rekindle", ToolVersion.text()));
+    }
+
+    /** Returns the restores and undos that this machine's journals prove. */
+    public List<HistoryRecord> knownHistory(Console console) {
+        return NodeHistory.read(nodeRoot.root(console));
+    }
+
+    /** Adds what this machine knows now of etcd's restores. What is unreadable does not fail the backup. */
+    public BackupRequest withHistory(BackupRequest request, Console console) {
+        Consumer<String> warn = cause -> console.note("warning: a restore of this etcd may go unrecorded: " + cause);
+        NodeRoot root = nodeRoot.root(console);
+        var records = new ArrayList<>(controlPlane ? NodeHistory.forBackup(root, warn) : knownHistory(console));
+        Optional<Path> found = LocalReceipt.findDataDir(request.endpoints());
+        Optional<Path> directory =
+                found.or(() -> dataDir).or(() -> controlPlane ? NodeHistory.dataDir(root) : Optional.empty());
+        try {
+            if (directory.isPresent()) {
+                LocalReceipt.read(directory.get())
+                        .filter(receipt -> records.stream().map(HistoryRecord::clusterId).noneMatch(receipt.clusterId()::equals))
+                        .ifPresent(records::add);
+            }
+            if (found.isPresent() && dataDir.isPresent() && !Files.isSameFile(found.get(), dataDir.get())) {
+                console.note("warning: --data-dir is ignored, because this etcd runs on another directory");
+            }
+        } catch (IOException e) {
+            dataDir.ifPresent(_ -> warn.accept(ErrorReports.of(e).message()));
+        }
+        return request.with(request.options().withHistory(records));
     }
 
     private ObjectEncoding encoding() throws CommandFailedException, IOException {

@@ -133,7 +133,8 @@ class BackupLoopIT {
                         Optional.empty(),
                         Optional.empty(),
                         false,
-                        Optional.empty()),
+                        Optional.empty(),
+                        List.of()),
                 new Console(Streams.plain(InputStream.nullInputStream(), out, out), new OutputOptions()),
                 time);
         return Thread.ofPlatform().name("keeper").start(() -> runUntilInterrupted(loop));
