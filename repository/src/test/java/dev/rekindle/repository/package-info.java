@@ -1,4 +1,4 @@
-/** Backups of real etcd clusters, with and without faults. */
+/** Stores and keys for tests. Other modules get them as a test jar. */
 @NullMarked
 package dev.rekindle.repository;
 

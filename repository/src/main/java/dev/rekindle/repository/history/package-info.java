@@ -1,4 +1,4 @@
-/** Compares revisions and cluster IDs to detect when the newest backup may not be the one that the user wants. */
+/** Records of restores and undos, and the lines of history that they and the backups show. This package does no I/O. */
 @NullMarked
 package dev.rekindle.repository.history;
 
