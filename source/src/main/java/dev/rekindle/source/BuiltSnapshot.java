@@ -10,15 +10,11 @@ import java.util.Optional;
 /**
  * The result of a {@link Replay}.
  *
- * @param plan empty for the increments of etcd-druid
+ * @param plan empty unless a change log was replayed
+ * @param options select the same state again, which a time or the end may not
+ * @param warnings what was skipped or is in doubt
  */
-public record BuiltSnapshot(ReplayResult result, Optional<ReplayPlan> plan) {
-    /** Returns the options that select the same revision again, which a time or the end may not. */
-    public String options() {
-        return "--at-revision " + result.revision()
-                + plan.map(used -> " --timeline " + used.timeline()).orElse("");
-    }
-
+public record BuiltSnapshot(ReplayResult result, Optional<ReplayPlan> plan, String options, List<String> warnings) {
     /** Returns the smallest bump that leads past every revision that clients may have seen. */
     public long minBump() {
         return result.highestRevision() - result.revision() + 1;
@@ -44,7 +40,7 @@ public record BuiltSnapshot(ReplayResult result, Optional<ReplayPlan> plan) {
         json.writeNumberField("highestRevision", result.highestRevision());
         json.writeNumberField("estimatedLeases", result.estimatedLeases());
         json.writeArrayFieldStart("warnings");
-        for (String warning : plan.map(ReplayPlan::warnings).orElse(List.of())) {
+        for (String warning : warnings) {
             json.writeString(warning);
         }
         json.writeEndArray();

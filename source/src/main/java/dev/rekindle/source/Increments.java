@@ -1,12 +1,14 @@
 package dev.rekindle.source;
 
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.repository.catalogue.DruidDeltas;
 import dev.rekindle.repository.log.RestorePoint;
+import dev.rekindle.repository.select.Selector;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
@@ -55,6 +57,27 @@ public record Increments(boolean ignored, boolean replayed) {
                         "--replay-increments requires a full snapshot of etcd-druid in a directory or store",
                         "specify its Full-… file")
                 .asException();
+    }
+
+    /** Selects a full snapshot with its increments, by default all of them. */
+    SelectedSnapshot select(Source source, Selector selector) throws IOException, CommandFailedException, UsageException {
+        Place place = source.place();
+        refuseIf(ignored, "--ignore-increments");
+        refuseIf(place.keys().verifier().isPresent(), "--verify-key, because etcd-druid signs nothing");
+        refuseIf(selector instanceof Selector.Latest && !selector.equals(Selector.LATEST), "--before");
+        if (place.http().isPresent() || !place.url().path().matches("(.*/)?Full-[^/]*")) {
+            throw ErrorReport.usage(
+                            "--replay-increments requires a full snapshot of etcd-druid in a directory or store",
+                            "specify its Full-… file")
+                    .asException();
+        }
+        return new DruidSnapshot(source, selector instanceof Selector.At(RestorePoint point) ? point : new RestorePoint.AtEnd());
+    }
+
+    private static void refuseIf(boolean given, String other) throws CommandFailedException {
+        if (given) {
+            throw ErrorReport.usage("--replay-increments cannot be combined with " + other, "omit one of them").asException();
+        }
     }
 
     /**

@@ -17,22 +17,45 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The files of the keys with which a backup is read.
- *
- * @param verifying public keys; if there are none, signatures are ignored
- * @param decrypting private keys of recipients
- * @param recovery has further keys of both kinds
- */
-public record KeyFiles(List<Path> verifying, List<Path> decrypting, Optional<RecoveryFile> recovery) {
-    public KeyFiles {
-        verifying = List.copyOf(verifying);
-        decrypting = List.copyOf(decrypting);
+/** The files of the keys with which a backup is read. Each is read once, because it may be a pipe. */
+public final class KeyFiles {
+    public static final KeyFiles NONE = new KeyFiles(List.of(), List.of());
+
+    private final List<Path> verifying;
+    private final List<Path> decrypting;
+    private final Optional<RecoveryFile> recovery;
+    private @Nullable ManifestVerifier verifier;
+    private @Nullable List<PrivateKeys> privateKeys;
+
+    /**
+     * Reads nothing yet.
+     *
+     * @param verifying public keys; if there are none, signatures are ignored
+     * @param decrypting private keys of recipients
+     * @param recovery has further keys of both kinds
+     */
+    public KeyFiles(List<Path> verifying, List<Path> decrypting, Optional<RecoveryFile> recovery) {
+        this.verifying = List.copyOf(verifying);
+        this.decrypting = List.copyOf(decrypting);
+        this.recovery = recovery;
     }
 
     public KeyFiles(List<Path> verifying, List<Path> decrypting) {
         this(verifying, decrypting, Optional.empty());
+    }
+
+    public List<Path> verifying() {
+        return verifying;
+    }
+
+    public List<Path> decrypting() {
+        return decrypting;
+    }
+
+    public Optional<RecoveryFile> recovery() {
+        return recovery;
     }
 
     /** Reads a recovery file. An error quotes none of it. */
@@ -47,9 +70,10 @@ public record KeyFiles(List<Path> verifying, List<Path> decrypting, Optional<Rec
     /** Returns the verifier, or empty if signatures are ignored. */
     public Optional<ManifestVerifier> verifier() throws IOException {
         List<String> texts = recovery.map(RecoveryFile::verifyKeys).orElse(List.of());
-        return verifying.isEmpty() && texts.isEmpty()
-                ? Optional.empty()
-                : Optional.of(ManifestVerifier.of(verifying, texts, Demand.REQUIRED));
+        if (verifier == null && !(verifying.isEmpty() && texts.isEmpty())) {
+            verifier = ManifestVerifier.of(verifying, texts, Demand.REQUIRED);
+        }
+        return Optional.ofNullable(verifier);
     }
 
     /** Unwraps and checks the backup's data key. Returns empty if the backup is not encrypted. */
@@ -62,7 +86,10 @@ public record KeyFiles(List<Path> verifying, List<Path> decrypting, Optional<Rec
         return new ChangeLog(store, directory, verifier(), privateKeys());
     }
 
-    private List<PrivateKeys> privateKeys() throws IOException {
+    List<PrivateKeys> privateKeys() throws IOException {
+        if (privateKeys != null) {
+            return privateKeys;
+        }
         List<PrivateKeys> keys = new ArrayList<>();
         for (Path file : decrypting) {
             keys.add(PrivateKeys.read(file));
@@ -70,6 +97,7 @@ public record KeyFiles(List<Path> verifying, List<Path> decrypting, Optional<Rec
         for (String key : recovery.map(RecoveryFile::decryptKeys).orElse(List.of())) {
             keys.add(PrivateKeys.parse(key, "a key of the recovery file"));
         }
-        return keys;
+        privateKeys = List.copyOf(keys);
+        return privateKeys;
     }
 }

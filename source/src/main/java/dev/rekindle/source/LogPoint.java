@@ -101,6 +101,6 @@ public record LogPoint(ChangeLog log, ReplayPlan plan) implements Replay {
     public BuiltSnapshot build(Path file) throws IOException, CommandFailedException {
         Replay.requireRoom(file, SnapshotBuilder.scratchBytes(log, plan));
         return new BuiltSnapshot(
-                SnapshotBuilder.build(log, plan, file.toAbsolutePath().resolveSibling(""), file), Optional.of(plan));
+                SnapshotBuilder.build(log, plan, file.toAbsolutePath().resolveSibling(""), file), Optional.of(plan), "", List.of());
     }
 }

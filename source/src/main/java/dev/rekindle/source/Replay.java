@@ -26,14 +26,13 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 
 /** Builds a local snapshot file from a full backup and later changes. No store is opened before {@link #build}. */
 @FunctionalInterface
 public interface Replay {
-    /** Writes a new file, after checking for room. Its directory is also the scratch space. */
+    /** Writes and verifies a new private file, after checking for room. Its directory is also the scratch space. */
     BuiltSnapshot build(Path file) throws IOException, RestoreException, CommandFailedException, InterruptedException;
 
     /** Replays the change log of a backup directory. */
@@ -65,7 +64,7 @@ public interface Replay {
                 download(UnpackedSource.of(TicketSource.stored(store, object, url, caller)), full);
                 requireRoom(file, Files.size(full));
                 return new BuiltSnapshot(
-                        SnapshotBuilder.buildFromDruid(full, store, ObjectPrefix.ROOT, point, file), Optional.empty());
+                        SnapshotBuilder.buildFromDruid(full, store, ObjectPrefix.ROOT, point, file), Optional.empty(), "", List.of());
             } finally {
                 Files.deleteIfExists(full);
             }
@@ -76,7 +75,7 @@ public interface Replay {
     static void download(SnapshotSource source, Path copy) throws IOException, RestoreException, InterruptedException {
         ByteBuffer buffer = ByteBuffer.allocate(1 << 20);
         try (SnapshotStream stream = source.open();
-                FileChannel file = FileChannel.open(copy, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                FileChannel file = ScratchSpace.createPrivate(copy)) {
             while (stream.read(buffer.clear()) >= 0) {
                 buffer.flip();
                 while (buffer.hasRemaining()) {

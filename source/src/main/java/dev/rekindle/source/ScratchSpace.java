@@ -6,8 +6,12 @@ import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.SnapshotStream;
+import dev.rekindle.snapshot.ScanOptions;
+import dev.rekindle.snapshot.ScanProgress;
 import dev.rekindle.snapshot.SnapshotFile;
+import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.SnapshotScanner;
+import dev.rekindle.snapshot.TrailerPolicy;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
@@ -24,6 +28,13 @@ import java.util.stream.Stream;
 public record ScratchSpace(Path directory, Caller caller) {
     private static final String PREFIX = "rekindle-recover-";
     private static final int BUFFER_BYTES = 256 << 10;
+
+    /** Collects no rows, to save memory. A member's db has no trailer, and a manifest's SHA-256 covers it. */
+    private static final ScanOptions SCAN = ScanOptions.snapshot().trailer(TrailerPolicy.OPTIONAL);
+
+    interface Check {
+        void verify(SnapshotReport report) throws CommandFailedException;
+    }
 
     /** Uses the given directory, or else prefers one on a disk. */
     public static ScratchSpace of(Optional<Path> given, Caller caller) throws CommandFailedException {
@@ -51,7 +62,32 @@ public record ScratchSpace(Path directory, Caller caller) {
         }
     }
 
-    /** Copies a source, and passes its bytes to a scanner. The size is 0 if unknown. */
+    /** Creates a private directory, and deletes those that killed runs have left. */
+    public BuildDirectory newDirectory() throws IOException {
+        BuildDirectory work = BuildDirectory.create(directory);
+        work.deleteAbandoned(caller);
+        return work;
+    }
+
+    /** Creates a file that only its owner can read. */
+    static FileChannel createPrivate(Path file) throws IOException {
+        return LocalFiles.open(file, LocalFiles.PRIVATE, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    }
+
+    /** Verifies a plain file where it is, and anything else while it is copied. The size is 0 if unknown. */
+    SnapshotFile read(SnapshotSource source, Optional<Path> plain, long size, Check check)
+            throws IOException, CommandFailedException, RestoreException, InterruptedException {
+        var scanner = new SnapshotScanner(SCAN);
+        SnapshotFile file = plain.isPresent() ? SnapshotFile.open(plain.get()) : copy(source, size, scanner);
+        try {
+            check.verify(plain.isPresent() ? file.scan(SCAN, ScanProgress.SILENT) : scanner.finish());
+            return file;
+        } catch (IOException | CommandFailedException | RuntimeException e) {
+            file.close();
+            throw e;
+        }
+    }
+
     public SnapshotFile copy(SnapshotSource source, long size, SnapshotScanner scanner)
             throws IOException, CommandFailedException, RestoreException, InterruptedException {
         FileChannel copy = openUnlinked(LocalFiles.createTempFile(directory, PREFIX, ""));
@@ -92,10 +128,9 @@ public record ScratchSpace(Path directory, Caller caller) {
     /** Builds a point in time. That needs named files, so they are in a private directory until it is done. */
     public SnapshotFile build(Replay replay)
             throws IOException, CommandFailedException, RestoreException, InterruptedException {
-        try (var work = BuildDirectory.create(directory)) {
+        try (var work = newDirectory()) {
             // A signal may end the program without unwinding this thread.
             Runtime.getRuntime().addShutdownHook(new Thread(() -> closeQuietly(work)));
-            work.deleteAbandoned(caller);
             Path file = work.path().resolve("snapshot");
             BuiltSnapshot _ = replay.build(file);
             // NFS cannot delete a directory with an open file.

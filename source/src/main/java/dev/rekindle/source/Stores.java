@@ -95,7 +95,7 @@ public final class Stores {
         }
     }
 
-    private static CommandFailedException invalidUrl(StoreUrl url, IllegalArgumentException e) {
+    static CommandFailedException invalidUrl(StoreUrl url, IllegalArgumentException e) {
         return ErrorReport.usage(url + ": " + e.getMessage(), "see docs/how-to/stores.md for all parameters")
                 .asException();
     }

@@ -49,7 +49,7 @@ public final class TicketSource {
     }
 
     /** Takes the way of the init container's ticket, so that both restores connect alike. */
-    private static SnapshotSource source(
+    static SnapshotSource source(
             ObjectStore store, StoredObject object, StoreUrl url, TicketContent encoding, Caller caller)
             throws IOException {
         ReadTicket ticket = store.ticket(object.key(), object.version(), TICKET_LIFETIME);
