@@ -4,12 +4,12 @@ import com.google.protobuf.ByteString;
 import dev.rekindle.backup.BackupResult;
 import dev.rekindle.drill.check.CheckFailedException;
 import dev.rekindle.drill.check.Fact;
+import dev.rekindle.drill.check.RestoredEtcdChecks;
 import dev.rekindle.etcd.EtcdConnection;
 import dev.rekindle.etcd.EtcdException;
 import dev.rekindle.etcd.KvOperation;
 import dev.rekindle.etcd.RangeQuery;
 import dev.rekindle.localize.request.Expectations;
-import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.SnapshotReport;
 import java.io.IOException;
@@ -145,8 +145,7 @@ public final class DrillCluster implements AutoCloseable {
 
     List<Fact> verifyHashKv(Path snapshot) throws Exception {
         try (SnapshotFile file = SnapshotFile.open(snapshot)) {
-            HashKv hash = file.hashKv(SnapshotFile.CURRENT);
-            return RestoredEtcdChecks.verifyHashKv(connection(), hash.revision(), hash.compactRevision(), hash.hash());
+            return RestoredEtcdChecks.verifyHashKv(connection(), file.hashKv(SnapshotFile.CURRENT));
         }
     }
 

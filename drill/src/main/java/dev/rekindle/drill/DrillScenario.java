@@ -1,6 +1,7 @@
 package dev.rekindle.drill;
 
 import dev.rekindle.drill.check.DamageResult;
+import dev.rekindle.drill.check.DrillStep;
 import dev.rekindle.drill.check.Fact;
 import java.util.List;
 
@@ -20,6 +21,11 @@ public interface DrillScenario extends AutoCloseable {
 
     /** Returns the values that identify the tested snapshot. */
     List<Fact> identity();
+
+    /** Returns what the selection of the backup skipped or doubts. */
+    default List<String> warnings() {
+        return List.of();
+    }
 
     @Override
     void close();

@@ -46,6 +46,11 @@ public final class JunitReport {
                 String name = "refuses " + refusal.damage() + " (" + refusal.checkedAgainst() + ")";
                 testCase(xml, "drill.refusal", name, refusal.took(), refusal.verdict(), refusal.message());
             }
+            if (!report.warnings().isEmpty()) {
+                xml.writeStartElement("system-err");
+                xml.writeCharacters(printable(String.join("\n", report.warnings())));
+                xml.writeEndElement();
+            }
             xml.writeEndElement();
             xml.writeEndDocument();
             xml.close();

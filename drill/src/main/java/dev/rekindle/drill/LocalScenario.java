@@ -2,6 +2,7 @@ package dev.rekindle.drill;
 
 import dev.rekindle.backup.BackupResult;
 import dev.rekindle.drill.check.DamageResult;
+import dev.rekindle.drill.check.DrillStep;
 import dev.rekindle.drill.check.Fact;
 import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.objectstore.ObjectPrefix;

@@ -1,5 +1,6 @@
 package dev.rekindle.drill;
 
+import dev.rekindle.drill.check.DrillStep;
 import dev.rekindle.drill.check.Fact;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.repository.BackupKeys;

@@ -1,5 +1,6 @@
 package dev.rekindle.drill;
 
+import dev.rekindle.drill.check.DrillStep;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;

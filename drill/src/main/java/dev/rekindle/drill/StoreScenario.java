@@ -3,6 +3,7 @@ package dev.rekindle.drill;
 import dev.rekindle.backup.BackupResult;
 import dev.rekindle.drill.check.CheckFailedException;
 import dev.rekindle.drill.check.DamageResult;
+import dev.rekindle.drill.check.DrillStep;
 import dev.rekindle.drill.check.Fact;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.StoreProbe;

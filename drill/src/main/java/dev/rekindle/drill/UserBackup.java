@@ -1,5 +1,6 @@
 package dev.rekindle.drill;
 
+import dev.rekindle.drill.check.DrillStep;
 import dev.rekindle.drill.check.Fact;
 import dev.rekindle.node.controlplane.FileArchive;
 import dev.rekindle.objectstore.StoredObject;

@@ -4,9 +4,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rekindle.drill.check.CheckFailedException;
 import dev.rekindle.drill.check.DamageResult;
+import dev.rekindle.drill.check.DrillStep;
 import dev.rekindle.drill.check.Fact;
-import dev.rekindle.drill.check.ServingChecks;
-import dev.rekindle.etcd.EtcdException;
+import dev.rekindle.drill.check.RestoredEtcdChecks;
+import dev.rekindle.etcd.EtcdConnection;
 import dev.rekindle.etcd.TlsFiles;
 import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.node.controlplane.Distribution;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  * Tests a user's snapshot: restores it to a temporary etcd, compares every key, and checks that damaged copies are
  * refused.
  */
-public final class UserSnapshotScenario implements DrillScenario {
+public final class UserSnapshotScenario implements DrillScenario, RestoredEtcdChecks.RestoredEtcd {
     private final UserSnapshot snapshot;
     private final Path dir;
     private final DrillOptions options;
@@ -70,21 +71,12 @@ public final class UserSnapshotScenario implements DrillScenario {
     @Override
     public List<DrillStep> steps() {
         List<DrillStep> steps = new ArrayList<>(snapshot.lookupSteps());
-        steps.addAll(List.of(
-                new DrillStep(snapshot.scanClaim(), this::scan),
-                new DrillStep(snapshot.restoreClaim(), this::restore),
-                new DrillStep("a real etcd boots from it", this::boot),
-                new DrillStep(ServingChecks.WRITES, this::verifyWrites),
-                unlessBrief("every key is equal: value, revisions, version and lease", this::verifyKeys),
-                new DrillStep("HashKV is equal", this::hashKv),
-                new DrillStep(
-                        ServingChecks.NO_ALARM,
-                        () -> RestoredEtcdChecks.require(ServingChecks.alarms(etcd().connection())))));
-        options.checks()
-                .forEach(check -> steps.add(new DrillStep(
-                        check.claim(),
-                        () -> RestoredEtcdChecks.require(
-                                check.verify(etcd().connection().kv(), scanned().bootRevision())))));
+        steps.add(new DrillStep(snapshot.scanClaim(), this::scan));
+        steps.add(new DrillStep(snapshot.restoreClaim(), this::restore));
+        // A key that differs says more than a hash that does, so the keys come first.
+        int beforeHash = steps.size() + RestoredEtcdChecks.Check.HASH_KV.position();
+        steps.addAll(RestoredEtcdChecks.steps(this, options.checks()));
+        steps.add(beforeHash, unlessBrief("every key is equal: value, revisions, version and lease", this::verifyKeys));
         steps.add(new DrillStep(
                 "an API server starts on it with the backup's keys, and reads its Secrets",
                 this::startApiServer,
@@ -117,18 +109,28 @@ public final class UserSnapshotScenario implements DrillScenario {
         return List.of(new Fact("rate", ReportNumbers.rate(scanned().size(), System.nanoTime() - before)));
     }
 
-    private List<Fact> boot() throws IOException, InterruptedException {
+    @Override
+    public String boot() throws IOException, InterruptedException {
         TemporaryEtcd etcd = runner.boot(restored());
         running = Optional.of(etcd);
         String version = etcd.connection().maintenance().status().version();
         measurements.identify("etcd", version);
-        return List.of(new Fact("etcd", version));
+        return version;
     }
 
-    private List<Fact> verifyWrites() throws EtcdException {
-        List<Fact> facts = RestoredEtcdChecks.verifyWrites(etcd().connection());
+    @Override
+    public EtcdConnection connection() {
+        return etcd().connection();
+    }
+
+    @Override
+    public long revision() {
+        return scanned().bootRevision();
+    }
+
+    @Override
+    public void onFirstWrite() {
         measurements.stopRecoveryTimer();
-        return facts;
     }
 
     private List<Fact> verifyKeys() throws IOException, CheckFailedException {
@@ -136,8 +138,7 @@ public final class UserSnapshotScenario implements DrillScenario {
             var expected = file.list(new byte[0]).stream()
                     .map(row -> digest(file, row))
                     .iterator();
-            long equal = DrillKeyComparison.verify(
-                    expected, etcd().connection().kv(), scanned().bootRevision());
+            long equal = DrillKeyComparison.verify(expected, connection().kv(), revision());
             measurements.recordEqualKeys(equal);
             return List.of(new Fact("keys compared", ReportNumbers.count(equal)));
         }
@@ -154,12 +155,12 @@ public final class UserSnapshotScenario implements DrillScenario {
         }
     }
 
-    private List<Fact> hashKv() throws Exception {
+    @Override
+    public List<Fact> checkHashKv() throws Exception {
         try (SnapshotFile file = SnapshotFile.open(snapshot.file())) {
             HashKv hash = file.hashKv(SnapshotFile.CURRENT);
             measurements.identify("HashKV", hash.hash() + " at revision " + ReportNumbers.count(hash.revision()));
-            return RestoredEtcdChecks.verifyHashKv(
-                    etcd().connection(), hash.revision(), hash.compactRevision(), hash.hash());
+            return RestoredEtcdChecks.verifyHashKv(connection(), hash);
         }
     }
 

@@ -24,7 +24,7 @@ class ReportsTest {
 
     @Test
     void reportWithoutStepsFails() {
-        var empty = new DrillReport("nothing", Instant.EPOCH, SECOND, List.of(), List.of(), List.of(), List.of());
+        var empty = new DrillReport("nothing", Instant.EPOCH, SECOND, List.of(), List.of(), List.of(), List.of(), List.of());
 
         assertThat(empty.verified()).isFalse();
         assertThat(empty.exitCode()).isEqualTo(ExitCode.SNAPSHOT);
@@ -35,7 +35,7 @@ class ReportsTest {
         var accepted =
                 new DamageResult("a forgery", "the manifest", DrillVerdict.FAILED, "", "it was accepted", SECOND);
         var report = new DrillReport(
-                "x", Instant.EPOCH, SECOND, List.of(proved("etcd runs")), List.of(accepted), List.of(), List.of());
+                "x", Instant.EPOCH, SECOND, List.of(proved("etcd runs")), List.of(accepted), List.of(), List.of(), List.of());
 
         assertThat(report.verified()).isFalse();
         assertThat(report.exitCode()).isEqualTo(ExitCode.SNAPSHOT);
@@ -52,13 +52,13 @@ class ReportsTest {
                 "",
                 ExitCode.DONE);
         var report = new DrillReport(
-                "<i>", Instant.EPOCH, SECOND, List.of(step), List.of(), List.of(), List.of(new Fact("sha256", "ab")));
+                "<i>", Instant.EPOCH, SECOND, List.of(step), List.of(), List.of(), List.of(new Fact("sha256", "ab")), List.of("skipped <b>"));
 
         String page = HtmlReport.html(report);
 
         assertThat(page)
                 .contains("a &lt;script&gt;alert(1)&lt;/script&gt; &amp; &quot;more&quot;")
-                .contains("&#39;&lt;b&gt;&#39;")
+                .contains("&#39;&lt;b&gt;&#39;", "skipped &lt;b&gt;")
                 .doesNotContain("<script", "<i>&", "src=", "href=", "url(", "@import");
     }
 
@@ -79,7 +79,7 @@ class ReportsTest {
                 List.of(new DamageResult(
                         "an empty file", "alone", DrillVerdict.PROVED, "SnapshotCorrupt", "m", SECOND)),
                 List.of(),
-                List.of());
+                List.of(), List.of());
 
         Document xml = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()

@@ -119,6 +119,21 @@ public final class EtcdMaintenance {
                 answer.getCompactRevision());
     }
 
+    /**
+     * Hashes at a revision, or at the latest one if it is compacted. Before 3.5, etcd cannot hash the compaction
+     * revision itself, which after a revision bump is the latest until the first write.
+     */
+    public HashKvAnswer hashKvOrLatest(long revision, Duration deadline) throws EtcdException {
+        try {
+            return hashKv(revision, deadline);
+        } catch (EtcdException e) {
+            if (e.kind() == EtcdException.Kind.COMPACTED) {
+                return hashKv(0, deadline);
+            }
+            throw e;
+        }
+    }
+
     /** Lists the cluster's alarms. */
     public List<EtcdAlarm> alarms() throws EtcdException {
         AlarmResponse answer = calls.unary(

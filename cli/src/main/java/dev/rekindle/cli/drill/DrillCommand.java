@@ -179,7 +179,7 @@ public final class DrillCommand implements Subcommand {
             }
             Consumer<DrillStepResult> listener =
                     textOutput ? printer::printStep : step -> console.note(step.verdict() + ": " + step.claim());
-            report = new Drill(scenario, InstantSource.system(), listener).run();
+            report = Drill.run(scenario, InstantSource.system(), listener);
         }
         write(report);
         console.result(new DrillOutput(report, reportDir.map(path -> path.resolve("report.html"))));

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * The drill's result: a summary as text, because the steps were already printed, or the whole report as JSON.
@@ -27,9 +26,7 @@ record DrillOutput(DrillReport report, Optional<Path> page) implements CommandOu
             String mark = refusal.verdict() == DrillVerdict.PROVED ? "refused " : "ACCEPTED";
             out.line(String.format(Locale.ROOT, "        %s  %-50s %s", mark, refusal.damage(), refusal.reason()));
         }
-        String figures = report.headlines().stream()
-                .map(fact -> fact.name() + " " + fact.value())
-                .collect(Collectors.joining("; "));
+        String figures = Fact.describe(report.headlines(), "; ");
         out.line("");
         if (page.isPresent()) {
             out.line("Report: " + page.get());
@@ -70,6 +67,11 @@ record DrillOutput(DrillReport report, Optional<Path> page) implements CommandOu
         json.writeEndArray();
         writeFacts(json, "headlines", report.headlines());
         writeFacts(json, "identity", report.identity());
+        json.writeArrayFieldStart("warnings");
+        for (String warning : report.warnings()) {
+            json.writeString(warning);
+        }
+        json.writeEndArray();
         json.writeEndObject();
     }
 

@@ -2,12 +2,12 @@ package dev.rekindle.cli.drill;
 
 import dev.rekindle.drill.check.DrillStepResult;
 import dev.rekindle.drill.check.DrillVerdict;
+import dev.rekindle.drill.check.Fact;
 import dev.rekindle.drill.check.HtmlReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** Prints each step with its duration and facts while the drill runs. */
 final class ProgressPrinter {
@@ -33,9 +33,7 @@ final class ProgressPrinter {
                 Locale.ROOT, "%2d  %s  %-80s %9s%n", number, mark, step.claim(), HtmlReport.duration(step.took())));
         if (!step.facts().isEmpty()) {
             text.append("          ")
-                    .append(step.facts().stream()
-                            .map(fact -> fact.name() + " " + fact.value())
-                            .collect(Collectors.joining(", ")))
+                    .append(Fact.describe(step.facts(), ", "))
                     .append('\n');
         }
         if (step.verdict() == DrillVerdict.FAILED) {

@@ -191,7 +191,7 @@ final class KeepDrills implements AutoCloseable {
         var backup = new UserBackup(task.url(), new KeyFiles(List.of(), List.of(), Optional.empty()), work, console);
         var options = new DrillOptions(task.job().connection().login(), plan.checks(), Optional.empty(), node, true);
         try (var scenario = new UserSnapshotScenario(etcd.get(), backup, work, options, "")) {
-            DrillReport report = new Drill(scenario, clock, _ -> {}).run();
+            DrillReport report = Drill.run(scenario, clock, _ -> {});
             Optional<BackupFinder.OpenBackup> found = backup.backup();
             Optional<String> failure = report.steps().stream()
                     .filter(step -> step.verdict() == DrillVerdict.FAILED)

@@ -66,7 +66,7 @@ class DrillIT {
     private static DrillReport runLocalDrill(EtcdVersion version, Path work) throws Exception {
         Files.createDirectories(work);
         try (DrillScenario scenario = new LocalScenario(version.binaries().etcd(), work, WORKLOAD, "test")) {
-            return new Drill(scenario, InstantSource.system(), step -> {}).run();
+            return Drill.run(scenario, InstantSource.system(), step -> {});
         }
     }
 
@@ -113,7 +113,7 @@ class DrillIT {
         Path notEtcd = Path.of("/bin/false");
         DrillReport report;
         try (DrillScenario scenario = new LocalScenario(notEtcd, work, WORKLOAD, "test")) {
-            report = new Drill(scenario, InstantSource.system(), step -> {}).run();
+            report = Drill.run(scenario, InstantSource.system(), step -> {});
         }
 
         assertThat(report.exitCode()).isEqualTo(ExitCode.ENVIRONMENT);
@@ -142,7 +142,7 @@ class DrillIT {
                 work,
                 DrillOptions.DEFAULTS,
                 "test")) {
-            return new Drill(scenario, InstantSource.system(), step -> {}).run();
+            return Drill.run(scenario, InstantSource.system(), step -> {});
         }
     }
 }

@@ -15,8 +15,12 @@ import dev.rekindle.controller.restore.steps.MemberContents;
 import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification.Hash;
 import dev.rekindle.controller.status.StatusText;
 import dev.rekindle.drill.check.DataCheck;
-import dev.rekindle.drill.check.DataCheck.Finding;
-import dev.rekindle.drill.check.ServingChecks;
+import dev.rekindle.drill.check.DrillStep;
+import dev.rekindle.drill.check.DrillVerdict;
+import dev.rekindle.drill.check.Fact;
+import dev.rekindle.drill.check.RestoredEtcdChecks;
+import dev.rekindle.drill.check.RestoredEtcdChecks.Check;
+import dev.rekindle.drill.check.StepRunner;
 import dev.rekindle.etcd.ConnectionOptions;
 import dev.rekindle.etcd.Endpoint;
 import dev.rekindle.etcd.EtcdConnection;
@@ -32,25 +36,24 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** The main program of a drill's container {@code check}. It waits for the etcd beside it, checks it, and reports in its termination message. */
-public final class CheckProcess {
+public final class CheckProcess implements RestoredEtcdChecks.RestoredEtcd {
     /** The container argument that selects this program. */
     public static final String ARGUMENT = "check-drill";
 
     static final String USER = "root";
-    static final String BOOT = "a real etcd boots from it";
-    static final String HASH = "HashKV is equal";
     private static final Duration BOOT_INTERVAL = Duration.ofMillis(100);
     private static final Duration CALL_TIMEOUT = Duration.ofMinutes(2);
 
     /** Kubernetes cuts a termination message at 4096 bytes. */
     private static final int MAX_REPORT_BYTES = 4000;
 
-    private final List<Step> steps = new ArrayList<>();
-    private long stepStart = System.nanoTime();
+    private final Request request;
+    private final Endpoint endpoint;
+    private final ConnectionOptions options;
+    private @Nullable EtcdConnection booted;
     private @Nullable String reason;
     private @Nullable Long writtenAt;
     private @Nullable Hash hash;
@@ -78,6 +81,7 @@ public final class CheckProcess {
     /**
      * What was found.
      *
+     * @param steps in the order of {@link Check}
      * @param reason of the first step that failed
      * @param writtenAt when etcd accepted a write, in milliseconds since the epoch
      */
@@ -97,7 +101,7 @@ public final class CheckProcess {
                         .filter(text -> text.startsWith("{"))
                         .map(text -> Serialization.unmarshal(text, Report.class))
                         .filter(report -> report.reason == null
-                                ? report.writtenAt != null && report.hash != null
+                                ? report.writtenAt != null && report.hash != null && report.steps.size() > Check.HASH_KV.position()
                                 : report.reason.matches("[A-Za-z]{1,40}")
                                         && report.steps.stream()
                                                 .limit(PodOutcome.MAX_REPORTED_STEPS)
@@ -124,40 +128,69 @@ public final class CheckProcess {
         }
     }
 
+    /** Takes the request from the ticket. */
+    public CheckProcess(String ticketFile, String url) {
+        request = Request.parse(ticketFile);
+        endpoint = Endpoint.parse(url, Endpoint.Scheme.HTTP);
+        ConnectionOptions plain = ConnectionOptions.DEFAULTS.withTimeouts(CALL_TIMEOUT, CALL_TIMEOUT);
+        options = request.password() == null ? plain : plain.withLogin(new Login(USER, request.password()));
+    }
+
     /** Returns the exit code. */
     public static int runInPod() throws IOException, InterruptedException {
-        var process = new CheckProcess();
-        Files.writeString(
-                Path.of("/dev/termination-log"),
-                process.run(
-                        Files.readString(Path.of(LocalizeContainer.TICKET_DIRECTORY, TicketFile.DRILL)),
-                        DrillPod.CLIENT_URL));
+        var process = new CheckProcess(
+                Files.readString(Path.of(LocalizeContainer.TICKET_DIRECTORY, TicketFile.DRILL)), DrillPod.CLIENT_URL);
+        Files.writeString(Path.of("/dev/termination-log"), process.run());
         return (process.reason == null ? ExitCode.DONE : ExitCode.SNAPSHOT).status();
     }
 
-    /** Takes the request from the ticket, and returns the termination message. */
-    public String run(String ticketFile, String url) throws EtcdException, InterruptedException {
-        Request request = Request.parse(ticketFile);
-        ConnectionOptions options = ConnectionOptions.DEFAULTS.withTimeouts(CALL_TIMEOUT, CALL_TIMEOUT);
-        ConnectionOptions login =
-                request.password() == null ? options : options.withLogin(new Login(USER, request.password()));
-        Endpoint endpoint = Endpoint.parse(url, Endpoint.Scheme.HTTP);
-        if (step(BOOT, Reason.BOOT_FAILED, () -> passed(awaitBoot(endpoint, login)))) {
-            try (EtcdConnection etcd = EtcdConnection.open(endpoint, login)) {
-                check(etcd, request);
-            }
+    /** Returns the termination message. Once etcd has booted, a failed check stops no other: the next run may be a week away. */
+    public String run() throws InterruptedException {
+        var steps = new ArrayList<Step>();
+        List<DrillStep> checks = RestoredEtcdChecks.steps(this, request.checks().stream().map(CheckProcess::dataCheck).toList())
+                .stream()
+                .map(step -> new DrillStep(
+                        step.claim(), step.action(), DrillStep.When.ALWAYS, () -> steps.isEmpty() || booted != null))
+                .toList();
+        try {
+            StepRunner.run(checks, e -> new StepRunner.Failure(String.valueOf(e.getMessage()), ExitCode.SNAPSHOT), result -> {
+                if (!result.verified() && reason == null) {
+                    reason = reasonOf(steps.size());
+                }
+                steps.add(new Step(
+                        result.claim(),
+                        resultOf(result.verdict()),
+                        result.took().toMillis(),
+                        result.verified() ? Fact.describe(result.facts(), ", ") : result.message()));
+            });
+        } finally {
+            Optional.ofNullable(booted).ifPresent(EtcdConnection::close);
         }
         return new Report(steps, reason, writtenAt, hash).json(250);
     }
 
+    /** Returns the reason code for a failure of the step at a position. */
+    static String reasonOf(int position) {
+        if (position >= Check.values().length) {
+            return DrillReason.CHECK_FAILED.toString();
+        }
+        return switch (Check.values()[position]) {
+            case BOOT -> Reason.BOOT_FAILED.toString();
+            case WRITES -> Reason.WRITE_PROBE_FAILED.toString();
+            case HASH_KV -> Reason.PROOF_FAILED.toString();
+            case NO_ALARM -> DrillReason.ALARM_RAISED.toString();
+        };
+    }
+
     /** Has no timeout: the controller sees if etcd exits, and the pod has a deadline. New connections avoid gRPC's backoff. */
-    private static String awaitBoot(Endpoint endpoint, ConnectionOptions options)
-            throws EtcdException, InterruptedException {
+    @Override
+    public String boot() throws EtcdException, InterruptedException {
         while (true) {
             try (EtcdConnection etcd = EtcdConnection.open(endpoint, options)) {
                 MemberStatus status = etcd.maintenance().status();
                 if (status.leader() != 0) {
-                    return "etcd " + status.version();
+                    booted = EtcdConnection.open(endpoint, options);
+                    return status.version();
                 }
             } catch (EtcdException e) {
                 switch (e.kind()) {
@@ -169,21 +202,35 @@ public final class CheckProcess {
         }
     }
 
-    private void check(EtcdConnection etcd, Request request) throws InterruptedException {
-        step(ServingChecks.WRITES, Reason.WRITE_PROBE_FAILED, () -> {
-            ServingChecks.write(etcd);
-            writtenAt = System.currentTimeMillis();
-            return passed("a lease was granted and revoked");
-        });
-        step(HASH, Reason.PROOF_FAILED, () -> {
-            hash = MemberContents.callHashKv(etcd, request.revision());
-            return passed(hash.hex());
-        });
-        step(ServingChecks.NO_ALARM, DrillReason.ALARM_RAISED, () -> ServingChecks.alarms(etcd));
-        for (DrillCheck check : request.checks()) {
-            DataCheck data = dataCheck(check);
-            step(data.claim(), DrillReason.CHECK_FAILED, () -> data.verify(etcd.kv(), request.revision()));
-        }
+    @Override
+    public EtcdConnection connection() {
+        return requireNonNull(booted);
+    }
+
+    @Override
+    public long revision() {
+        return request.revision();
+    }
+
+    @Override
+    public void onFirstWrite() {
+        writtenAt = System.currentTimeMillis();
+    }
+
+    /** Leaves the comparison to {@link PodOutcome}: the expected hash is in the init container's result, which this one cannot read. */
+    @Override
+    public List<Fact> checkHashKv() throws EtcdException {
+        hash = MemberContents.callHashKv(connection(), revision());
+        return List.of();
+    }
+
+    /** Translates a verdict for the API. */
+    public static @Nullable DrillResult resultOf(DrillVerdict verdict) {
+        return switch (verdict) {
+            case PROVED -> DrillResult.PASSED;
+            case FAILED -> DrillResult.FAILED;
+            case NOT_REACHED -> null;
+        };
     }
 
     /** Translates a check of the API. */
@@ -191,31 +238,5 @@ public final class CheckProcess {
         return check.key() != null
                 ? new DataCheck.Key(check.key(), Optional.ofNullable(check.matches()))
                 : new DataCheck.Prefix(requireNonNull(check.prefix()), requireNonNullElse(check.minKeys(), 1L));
-    }
-
-    private static Finding passed(String message) {
-        return new Finding(true, message);
-    }
-
-    private boolean step(String name, Object failure, Callable<Finding> action) throws InterruptedException {
-        Finding finding;
-        try {
-            finding = action.call();
-        } catch (InterruptedException e) {
-            throw e;
-        } catch (Exception e) {
-            finding = new Finding(false, String.valueOf(e.getMessage()));
-        }
-        if (!finding.passed() && reason == null) {
-            reason = failure.toString();
-        }
-        long end = System.nanoTime();
-        steps.add(new Step(
-                name,
-                finding.passed() ? DrillResult.PASSED : DrillResult.FAILED,
-                Duration.ofNanos(end - stepStart).toMillis(),
-                finding.message()));
-        stepStart = end;
-        return finding.passed();
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.rekindle.api.Reason;
+import dev.rekindle.api.drill.DrillReason;
 import dev.rekindle.api.drill.DrillResult;
 import dev.rekindle.api.drill.DrillRun;
 import dev.rekindle.api.drill.EtcdRestoreDrill;
@@ -42,7 +43,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +51,19 @@ import org.slf4j.LoggerFactory;
 final class DrillEvidence {
     private static final Logger LOG = LoggerFactory.getLogger(DrillEvidence.class);
     private static final Duration MAX_WAIT = Duration.ofSeconds(5);
+
+    /** The pod lacked something, or it had already verified the bytes. */
+    private static final List<Enum<?>> NOT_FROM_DAMAGE = List.of(
+            Reason.NO_SPACE,
+            Reason.DEADLINE_EXCEEDED,
+            Reason.IMAGE_PULL_FAILED,
+            Reason.POD_UNSCHEDULABLE,
+            Reason.VOLUME_NOT_BOUND,
+            Reason.WAITING_FOR_PODS,
+            Reason.BOOT_FAILED,
+            Reason.WRITE_PROBE_FAILED,
+            DrillReason.EVICTED,
+            DrillReason.IMAGE_WITHOUT_ETCD);
 
     private final KubernetesClient client;
     private final Destinations destinations;
@@ -132,13 +145,10 @@ final class DrillEvidence {
     }
 
     /** Only saves a download. What a pod reports never marks a backup. */
-    private static boolean mayBeDamaged(DrillRun run) {
+    static boolean mayBeDamaged(DrillRun run) {
         return run.result() == DrillResult.FAILED
-                && Stream.of(Reason.NO_SPACE, Reason.DEADLINE_EXCEEDED)
-                        .noneMatch(own -> own.toString().equals(run.reason()))
-                && run.steps().stream()
-                        .noneMatch(step -> step.name()
-                                .equals(step.result() == DrillResult.PASSED ? PodOutcome.RESTORE : PodOutcome.START));
+                && run.recoveryMilliseconds() == null
+                && NOT_FROM_DAMAGE.stream().noneMatch(reason -> reason.toString().equals(run.reason()));
     }
 
     private DrillRun check(OpenDestination open, CatalogueEntry entry, DrillRun run) {
@@ -219,7 +229,7 @@ final class DrillEvidence {
                 steps,
                 List.of(),
                 headlines,
-                identity);
+                identity, List.of());
     }
 
     private static <T> void add(List<Fact> facts, String name, @Nullable T value, Function<T, String> text) {

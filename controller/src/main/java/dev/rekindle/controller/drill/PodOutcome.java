@@ -18,6 +18,9 @@ import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification.H
 import dev.rekindle.controller.restore.trial.TrialPod;
 import dev.rekindle.controller.restore.trial.TrialState;
 import dev.rekindle.controller.restore.trial.TrialStep.TrialTimeouts;
+import dev.rekindle.drill.check.HashKvComparison;
+import dev.rekindle.drill.check.RestoredEtcdChecks.Check;
+import dev.rekindle.snapshot.HashKv;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
@@ -27,13 +30,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the state of a run from its pod. Does no I/O. A tenant can write termination messages, so their figures are bounded. */
 record PodOutcome(Pod pod, SnapshotReport snapshot, DrillRun run, Instant now) {
-    static final String START = "the pod and its containers start";
-    static final String RESTORE = "the snapshot is downloaded, verified and restored";
+    private static final String START = "the pod and its containers start";
+    private static final String RESTORE = "the snapshot is downloaded, verified and restored";
     private static final String MORE_ROOM = "; for a volume of the right size, set spec.storageClassName";
     static final int MAX_REPORTED_STEPS = 24;
     private static final long MAX_MILLIS = Duration.ofDays(1).toMillis();
@@ -150,24 +155,24 @@ record PodOutcome(Pod pod, SnapshotReport snapshot, DrillRun run, Instant now) {
 
     private DrillRun checked(CheckProcess.Report report) {
         ExpectedData expected = ExpectedData.of(pod).orElseGet(() -> ExpectedData.recorded(snapshot, 0));
-        var steps = new ArrayList<>(run.steps());
-        steps.add(restoreStep());
-        report.steps().stream()
+        List<Step> checks = report.steps().stream()
                 .limit(MAX_REPORTED_STEPS)
                 .map(step -> new Step(
                         String.valueOf(step.name()),
                         step.result(),
                         bounded(requireNonNullElse(step.milliseconds(), 0L)),
                         step.message()))
-                .map(step -> step.name().equals(CheckProcess.HASH) && report.hash() != null
-                        ? compared(step, report.hash(), expected)
-                        : step)
-                .forEach(steps::add);
+                .collect(Collectors.toCollection(ArrayList::new));
+        int hashStep = Check.HASH_KV.position();
+        if (report.hash() != null && checks.size() > hashStep) {
+            checks.set(hashStep, compared(checks.get(hashStep), report.hash(), expected));
+        }
+        var steps = new ArrayList<>(run.steps());
+        steps.add(restoreStep());
         var result =
                 DrillRunBuilder.builder(run).image(DrillPods.image(pod)).revision(Math.max(0, expected.revision()));
         if (report.writtenAt() != null) {
-            long measured = steps.stream()
-                    .takeWhile(step -> !step.name().equals(CheckProcess.HASH))
+            long measured = Stream.concat(steps.stream(), checks.stream().limit(Check.WRITES.position() + 1L))
                     .mapToLong(step -> requireNonNullElse(step.milliseconds(), 0L))
                     .sum();
             // The node's clock may differ from the controller's.
@@ -178,15 +183,14 @@ record PodOutcome(Pod pod, SnapshotReport snapshot, DrillRun run, Instant now) {
             steps.add(run.steps().size(), new Step(START, DrillResult.PASSED, recovery - measured, null));
             result.recoveryMilliseconds(recovery);
         }
+        steps.addAll(checks);
         result.steps(steps);
         Optional<Step> failure = steps.stream()
                 .filter(step -> step.result() == DrillResult.FAILED)
                 .findFirst();
         if (failure.isPresent()) {
             Step step = failure.get();
-            String reason = step.name().equals(CheckProcess.HASH)
-                    ? Reason.PROOF_FAILED.toString()
-                    : requireNonNullElse(report.reason(), Reason.INTERNAL.toString());
+            String reason = checks.contains(step) ? CheckProcess.reasonOf(checks.indexOf(step)) : Reason.INTERNAL.toString();
             return failed(
                     result.build(),
                     reason,
@@ -203,25 +207,15 @@ record PodOutcome(Pod pod, SnapshotReport snapshot, DrillRun run, Instant now) {
                 .build();
     }
 
-    /** Only the init container's result has the expected hash of every snapshot, and the check container cannot read that. */
     private static Step compared(Step step, Hash served, ExpectedData expected) {
-        Hash wanted = expected.hashKv().orElse(null);
-        if (wanted == null || served.revision() > wanted.revision()) {
-            return new Step(
-                    step.name(),
-                    null,
-                    step.milliseconds(),
-                    "not compared: "
-                            + (wanted == null ? "the snapshot's hash is unknown" : "etcd hashed a later revision"));
-        }
-        String found = served.hex() + " at revision " + served.revision();
-        return served.value() == wanted.value() && served.revision() == wanted.revision()
-                ? new Step(step.name(), DrillResult.PASSED, step.milliseconds(), found)
-                : new Step(
-                        step.name(),
-                        DrillResult.FAILED,
-                        step.milliseconds(),
-                        "HashKV: expected " + wanted.hex() + " at revision " + wanted.revision() + ", found " + found);
+        var comparison = HashKvComparison.of(
+                expected.hashKv().map(PodOutcome::hashKv), hashKv(served), HashKvComparison.IfImpossible.SKIP);
+        return new Step(
+                step.name(), CheckProcess.resultOf(comparison.verdict()), step.milliseconds(), comparison.message());
+    }
+
+    private static HashKv hashKv(Hash hash) {
+        return new HashKv(hash.value(), hash.revision(), hash.compactRevision());
     }
 
     private Step restoreStep() {
@@ -256,7 +250,7 @@ record PodOutcome(Pod pod, SnapshotReport snapshot, DrillRun run, Instant now) {
                         ? restoreStep()
                         : new Step(START, DrillResult.FAILED, null, null));
         if (InjectedPod.isDone(pod)) {
-            steps.add(new Step(CheckProcess.BOOT, DrillResult.FAILED, null, null));
+            steps.add(new Step(Check.BOOT.claim(), DrillResult.FAILED, null, null));
         }
         return failed(
                 DrillRunBuilder.builder(run)

@@ -5,12 +5,13 @@ import dev.rekindle.api.drill.DrillRun;
 import dev.rekindle.api.drill.EtcdRestoreDrillStatus;
 import dev.rekindle.api.drill.NodeDrills;
 import dev.rekindle.backup.keep.KeptDrills;
+import dev.rekindle.controller.drill.CheckProcess;
 import dev.rekindle.controller.status.StatusText;
 import dev.rekindle.drill.check.DrillStepResult;
+import dev.rekindle.drill.check.Fact;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Translates the drills of {@code keep} for the API. Each value equals what is read back, so that an unchanged status is not written. */
 final class NodeDrillReports {
@@ -51,16 +52,10 @@ final class NodeDrillReports {
     }
 
     private static DrillRun.Step step(DrillStepResult step) {
-        String facts = step.facts().stream()
-                .map(fact -> fact.name() + " " + fact.value())
-                .collect(Collectors.joining(", "));
+        String facts = Fact.describe(step.facts(), ", ");
         return new DrillRun.Step(
                 StatusText.truncate(step.claim(), MAX_WORD_LENGTH),
-                switch (step.verdict()) {
-                    case PROVED -> DrillResult.PASSED;
-                    case FAILED -> DrillResult.FAILED;
-                    case NOT_REACHED -> null;
-                },
+                CheckProcess.resultOf(step.verdict()),
                 step.took().toMillis(),
                 facts.isEmpty() ? null : StatusText.truncate(facts, MAX_WORD_LENGTH));
     }

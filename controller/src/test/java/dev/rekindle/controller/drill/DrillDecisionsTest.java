@@ -88,6 +88,18 @@ class DrillDecisionsTest {
     }
 
     @Test
+    void readsBackupOnlyIfDamageCanExplainTheFailure() {
+        assertThat(observe("initContainerStatuses: [{name: restore-localize, state: {terminated: {exitCode: 20}}}]"))
+                .matches(DrillEvidence::mayBeDamaged);
+        assertThat(List.of(
+                        checked(10, 5),
+                        checked(11, 5),
+                        observe("initContainerStatuses: [{name: restore-localize, state: {waiting: {reason: ErrImagePull}}}]"),
+                        observe(RESTORED + "containerStatuses: [{name: etcd, state: {terminated: {exitCode: 2}}}]")))
+                .noneMatch(DrillEvidence::mayBeDamaged);
+    }
+
+    @Test
     void longestReportFitsTerminationMessage() {
         var step = new DrillRun.Step("鍵".repeat(512), DrillResult.FAILED, 1_000_000L, "鍵".repeat(512));
         String json = new CheckProcess.Report(Collections.nCopies(20, step), "CheckFailed", 1L, null).json(250);
@@ -97,7 +109,8 @@ class DrillDecisionsTest {
 
     private static DrillRun checked(long hash, long seconds) {
         return observe(RESTORED + """
-        containerStatuses: [{name: check, state: {terminated: {exitCode: 0, message: '{"steps":[{"name":"HashKV is equal","result":"Passed"}],
+        containerStatuses: [{name: check, state: {terminated: {exitCode: 0, message: '{"steps":[
+          {"name":"a","result":"Passed"},{"name":"b","result":"Passed"},{"name":"c","result":"Passed"}],
           "writtenAt":%d,"hash":{"value":%d,"revision":7,"compactRevision":-1}}'}}}]
         """.formatted(START.plusSeconds(seconds).toEpochMilli(), hash));
     }

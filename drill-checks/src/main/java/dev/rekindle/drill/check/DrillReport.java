@@ -15,6 +15,7 @@ import java.util.List;
  * @param refusals the result for each damaged snapshot
  * @param headlines key figures: recovery time, keys verified, damaged snapshots refused
  * @param identity sizes, hashes, revisions and versions that identify the snapshot
+ * @param warnings what the selection of the backup skipped or doubts
  */
 public record DrillReport(
         String subject,
@@ -23,7 +24,8 @@ public record DrillReport(
         List<DrillStepResult> steps,
         List<DamageResult> refusals,
         List<Fact> headlines,
-        List<Fact> identity) {
+        List<Fact> identity,
+        List<String> warnings) {
 
     public DrillReport {
         requireNonNull(subject);
@@ -33,6 +35,7 @@ public record DrillReport(
         refusals = List.copyOf(refusals);
         headlines = List.copyOf(headlines);
         identity = List.copyOf(identity);
+        warnings = List.copyOf(warnings);
     }
 
     /** Returns true if there is at least one step, and all steps and damage checks passed. */

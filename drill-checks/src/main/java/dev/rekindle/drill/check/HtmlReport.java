@@ -36,6 +36,9 @@ public final class HtmlReport {
                 .append(style())
                 .append("</style></head>\n<body><main>\n");
         header(page, report);
+        for (String warning : report.warnings()) {
+            page.append("<p><b>Warning:</b> ").append(escape(warning)).append("</p>\n");
+        }
         timeline(page, report);
         refusals(page, report.refusals());
         identity(page, report.identity());

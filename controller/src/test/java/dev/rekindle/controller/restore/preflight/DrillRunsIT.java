@@ -291,10 +291,9 @@ class DrillRunsIT {
             localize.run(files).orFail();
             pod.getStatus().setInitContainerStatuses(ended("restore-localize", localize.terminationMessage()));
             // As in the pod, the checks start before etcd listens.
-            var report = new FutureTask<>(() -> new CheckProcess()
-                    .run(
+            var report = new FutureTask<>(() -> new CheckProcess(
                             requireNonNull(files.get(TicketFile.DRILL)),
-                            localize.member().clientUrl()));
+                            localize.member().clientUrl()).run());
             Thread.startVirtualThread(report);
             try (var _ = EtcdProcess.of(version)
                     .plan(localize.member())

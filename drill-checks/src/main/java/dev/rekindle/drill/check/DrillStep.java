@@ -1,6 +1,5 @@
-package dev.rekindle.drill;
+package dev.rekindle.drill.check;
 
-import dev.rekindle.drill.check.Fact;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -11,17 +10,17 @@ import java.util.function.BooleanSupplier;
  * @param when whether it also runs after a failure
  * @param applies whether the report has this step at all; asked after the earlier steps
  */
-record DrillStep(String claim, Action action, When when, BooleanSupplier applies) {
-    DrillStep(String claim, Action action, When when) {
+public record DrillStep(String claim, Action action, When when, BooleanSupplier applies) {
+    public DrillStep(String claim, Action action, When when) {
         this(claim, action, when, () -> true);
     }
 
     /** Creates a step that depends on all earlier steps. */
-    DrillStep(String claim, Action action) {
+    public DrillStep(String claim, Action action) {
         this(claim, action, When.AFTER_SUCCESS);
     }
 
-    enum When {
+    public enum When {
         /** Runs only if all earlier steps passed. */
         AFTER_SUCCESS,
         /** Runs even after a failure. */
@@ -30,7 +29,7 @@ record DrillStep(String claim, Action action, When when, BooleanSupplier applies
 
     /** Runs the step and returns its facts. Throws if the check fails. */
     @FunctionalInterface
-    interface Action {
+    public interface Action {
         List<Fact> run() throws Exception;
     }
 }
