@@ -111,11 +111,11 @@ final class CopyCommand implements Subcommand {
                     log = Optional.of(window.get().run(console));
                 }
                 console.result(new Copied(destination.location() + opened.key(), result, log));
-                List<String> problems = log.map(LogCopy.Result::problems).orElse(List.of());
+                List<LogCopy.Problem> problems = log.map(LogCopy.Result::problems).orElse(List.of());
                 if (!problems.isEmpty()) {
                     throw new LogException(
                             LogException.Reason.DAMAGED,
-                            problems.size() + " of the segments could not be copied: " + problems.getFirst());
+                            problems.size() + " of the segments could not be copied: " + problems.getFirst().message());
                 }
             }
         } catch (CopyException e) {

@@ -1,5 +1,6 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.repository.mirror.Mirror;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.ObjectKey;
@@ -85,7 +86,7 @@ final class WindowCopy {
                                 signature));
             }
         }
-        LogCopy.Result result = new LogCopy(source.log(), target, signature.signedBy(), Optional.empty()).all();
+        LogCopy.Result result = Mirror.of(source.log(), target, signature, _ -> false, false).copyChanges(source, LogIndex.read(target));
         // The pins keep a prune of the copies from deleting the bases.
         new LogRetention(
                         LogRetention.plan(LogIndex.read(target), Instant.now(), WHOLE_LOG)

@@ -1,5 +1,8 @@
 package dev.rekindle.controller.backup;
 
+import java.util.LinkedHashSet;
+import dev.rekindle.repository.mirror.Mirror;
+import java.util.List;
 import dev.rekindle.api.Progress;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.BackupPhase;
@@ -21,7 +24,6 @@ import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.copy.BackupCopy;
 import dev.rekindle.repository.copy.CopyRequest;
 import dev.rekindle.repository.copy.CopySignature;
-import dev.rekindle.repository.manifest.ManifestSigner;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.time.Instant;
@@ -148,12 +150,17 @@ final class CopyTask extends AttemptTask {
             StoredArtifacts artifacts = StoredArtifacts.ofCopy(to, backup);
             var keys = new BackupKeys(
                     new ObjectKey(original.key()), new ObjectKey(Objects.requireNonNull(original.manifestKey())));
+            // The status pins the manifest's version, so it can be signed even without a signature to check.
+            var signature = CopySignature.of(from.verifier(), to.signer());
+            var history = new LinkedHashSet<>(
+                    Mirror.trustedHistory(from.store(), BackupKeys.directoryOf(keys.object()), signature).records());
             var request = new CopyRequest(
                     keys,
                     keys,
-                    signature(from, to),
+                    signature,
                     Optional.ofNullable(original.manifestVersion()).map(ObjectVersion::new),
-                    metadata(backup, original));
+                    metadata(backup, original),
+                    List.copyOf(history));
             var copy = new BackupCopy(from.store(), to.store(), bytesRead::set);
             try {
                 switch (artifacts.inspect(keys.object())) {
@@ -206,20 +213,6 @@ final class CopyTask extends AttemptTask {
             return;
         }
         copy.run(request);
-    }
-
-    /**
-     * Chooses how to sign the copy. The status pins the manifest's version, so it can be signed even without a
-     * signature to check.
-     */
-    private static CopySignature signature(OpenDestination from, OpenDestination to) {
-        Optional<ManifestSigner> signer = to.signer();
-        if (signer.isEmpty()) {
-            return new CopySignature.Drop(from.verifier());
-        }
-        return from.verifier()
-                .<CopySignature>map(verifier -> new CopySignature.Replace(verifier, signer.get()))
-                .orElseGet(() -> new CopySignature.SignUnchecked(signer.get()));
     }
 
     private static Metadata metadata(EtcdBackup backup, StoredObjectReport original) {

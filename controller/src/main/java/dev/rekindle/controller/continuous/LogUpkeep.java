@@ -1,5 +1,11 @@
 package dev.rekindle.controller.continuous;
 
+import dev.rekindle.repository.log.StoredSegment;
+import java.util.concurrent.ConcurrentSkipListMap;
+import dev.rekindle.repository.mirror.Mirror;
+import dev.rekindle.repository.copy.CopySignature;
+import java.util.NavigableMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schema.DurationText;
@@ -11,7 +17,6 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.LogCopy;
 import dev.rekindle.repository.log.LogIndex;
-import dev.rekindle.repository.log.LogRetention;
 import dev.rekindle.repository.log.RestoreWindow;
 import dev.rekindle.repository.log.SegmentId;
 import java.io.IOException;
@@ -31,6 +36,14 @@ import java.util.stream.Stream;
 final class LogUpkeep implements AutoCloseable {
     private static final Duration COPY_INTERVAL = Duration.ofSeconds(20);
     private static final Duration RETENTION_INTERVAL = Duration.ofHours(1);
+    private static final Duration LAST_COPY_TIMEOUT = Duration.ofSeconds(5);
+    private static final int MAX_DIGESTS = 20_000;
+
+    /** Set if a copy has a new gap, which only a full backup ends. */
+    final AtomicBoolean needsBase = new AtomicBoolean();
+
+    /** The digests of the recorder's segments, until they are copied. In an unsigned store nothing else shows who wrote them. */
+    private final NavigableMap<SegmentId, String> written = new ConcurrentSkipListMap<>();
 
     private final RecordingServices services;
     private final Consumer<String> events;
@@ -57,6 +70,28 @@ final class LogUpkeep implements AutoCloseable {
         }
         if (recorded.isPresent() || schedule.getSpec().continuous() == null) {
             targets.values().forEach(target -> target.startIfDue(schedule, recorded, now));
+        }
+        while (!written.isEmpty()
+                && (written.size() > MAX_DIGESTS
+                        || targets.values().stream().noneMatch(target -> target.awaits(written.firstKey())))) {
+            written.pollFirstEntry();
+        }
+    }
+
+    /** Lets copies sign a segment. Any thread may call it. */
+    void trust(StoredSegment segment) {
+        written.put(segment.header().id(), segment.sha256());
+    }
+
+    /** Copies the segments that the next controller could not sign, after the recorder has stopped. */
+    void copyLast(EtcdBackupSchedule schedule, Instant now) throws InterruptedException {
+        for (Target target : targets.values()) {
+            if (!written.isEmpty()
+                    && target.awaits(written.lastKey())
+                    && target.thread.isPresent()
+                    && target.thread.get().join(LAST_COPY_TIMEOUT)) {
+                target.start(schedule, now).join(LAST_COPY_TIMEOUT);
+            }
         }
     }
 
@@ -90,7 +125,9 @@ final class LogUpkeep implements AutoCloseable {
         private Instant listed = Instant.EPOCH;
         private List<Object> listedFor = List.of();
         private Optional<RestoreWindow> handled = Optional.empty();
-        private Optional<SegmentId> copied = Optional.empty();
+        private Optional<LogCopy.Problem> gap = Optional.empty();
+        private volatile boolean needsDigests = true;
+        private volatile LogCopy.Result copied = LogCopy.Result.NONE;
         private volatile Optional<RestoreWindow> left = Optional.empty();
         private volatile Optional<ProblemException> problem = Optional.empty();
 
@@ -116,10 +153,19 @@ final class LogUpkeep implements AutoCloseable {
                 if (isNew) {
                     listed = now;
                     listedFor = state;
-                    copied = Optional.empty();
+                    copied = LogCopy.Result.NONE;
                 }
-                thread = Optional.of(Thread.ofVirtual().name("log-upkeep").start(() -> run(schedule, now)));
+                start(schedule, now);
             }
+        }
+
+        Thread start(EtcdBackupSchedule schedule, Instant now) {
+            thread = Optional.of(Thread.ofVirtual().name("log-upkeep").start(() -> run(schedule, now)));
+            return thread.get();
+        }
+
+        boolean awaits(SegmentId segment) {
+            return needsDigests && copied.last().filter(last -> last.compareTo(segment) >= 0).isEmpty();
         }
 
         private void run(EtcdBackupSchedule schedule, Instant now) {
@@ -130,19 +176,18 @@ final class LogUpkeep implements AutoCloseable {
                 return;
             }
             try (var to = services.stores().borrow(directory.destination(), directory.namespace())) {
-                if (copied.isEmpty()) {
-                    ChangeLog log = directory.log(to.open);
+                Optional<LogIndex> held = Optional.empty();
+                if (copied.last().isEmpty()) {
                     try {
-                        LogRetention.plan(LogIndex.read(log), now, DurationText.parse(Recording.window(schedule)))
-                                .apply(log);
+                        held = Optional.of(LogIndex.read(directory.log(to.open)));
+                        Mirror.applyWindow(held.get(), now, DurationText.parse(Recording.window(schedule)))
+                                .ifPresent(this::reportKept);
                     } catch (ObjectStoreException e) {
-                        // An object lock must not stop the copies.
-                        events.accept(
-                                "old changes stay in destination " + directory.destination() + ": " + e.getMessage());
+                        reportKept(e);
                     }
                 }
                 if (handled.isPresent()) {
-                    copy(Directory.of(schedule), to.open);
+                    copy(Directory.of(schedule), to.open, held);
                 } else {
                     left = Optional.of(LogIndex.read(directory.log(to.open)).window());
                 }
@@ -158,20 +203,37 @@ final class LogUpkeep implements AutoCloseable {
             }
         }
 
-        private void copy(Directory source, OpenDestination to) throws ProblemException, IOException {
+        /** An object lock must not stop the copies. */
+        private void reportKept(ObjectStoreException cause) {
+            events.accept("old changes stay in destination " + directory.destination() + ": " + cause.getMessage());
+        }
+
+        private void copy(Directory source, OpenDestination to, Optional<LogIndex> held)
+                throws ProblemException, IOException {
             try (var from = services.stores().borrow(source.destination(), source.namespace())) {
                 to.requireFitForCopy(
                         from.open, from.open.encoding().recipients().isPresent());
-                var copy = new LogCopy(source.log(from.open), directory.log(to), to.signer(), Optional.empty());
-                if (to.encoding().recipients().isPresent()) {
-                    copy.requireEncrypted();
+                needsDigests = to.signer().isPresent() && from.open.signer().isEmpty();
+                ChangeLog log = source.log(from.open);
+                var mirror = Mirror.of(
+                        log,
+                        directory.log(to),
+                        CopySignature.of(from.open.verifier(), to.signer()),
+                        file -> file.stored().sha256().equals(written.get(file.stored().header().id()))
+                                || from.open.signer().filter(file::isSignedBy).isPresent(),
+                        to.encoding().recipients().isPresent());
+                copied = held.isPresent()
+                        ? mirror.copyChanges(LogIndex.of(log, List.of()), held.get())
+                        : mirror.copyChanges(copied);
+            }
+            if (!copied.problems().isEmpty()) {
+                LogCopy.Problem newest = copied.problems().getLast();
+                boolean untrusted = newest.kind() == LogCopy.Problem.Kind.UNTRUSTED;
+                if (untrusted && !gap.equals(Optional.of(newest))) {
+                    gap = Optional.of(newest);
+                    needsBase.set(true);
                 }
-                LogCopy.Result result = copied.isPresent() ? copy.after(copied.get()) : copy.all();
-                copied = result.last();
-                if (!result.problems().isEmpty()) {
-                    throw new ProblemException(
-                            Reason.SNAPSHOT_CORRUPT, result.problems().getFirst());
-                }
+                throw new ProblemException(untrusted ? Reason.SIGNATURE_INVALID : Reason.SNAPSHOT_CORRUPT, newest.message());
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.rekindle.controller.continuous;
 
+import dev.rekindle.repository.log.StoredSegment;
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.BackupSource;
@@ -234,7 +235,7 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
         if (needsBase && running.recorder().status().recording()) {
             needsBase = false;
         }
-        if (!needsBase
+        if (!(needsBase || upkeep.needsBase.get())
                 || restoring
                 || !hasPassed(BASE_DELAY, backupSeen, now)
                 || !hasPassed(baseInterval, baseTaken, now)) {
@@ -246,6 +247,7 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
                 return;
             }
             needsBase = false;
+            upkeep.needsBase.set(false);
         } catch (KubernetesClientException e) {
             baseRefusal = Optional.of(new ProblemException(
                     Reason.BACKUP_REFUSED,
@@ -321,6 +323,10 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
         LOG.atInfo().addKeyValue("schedule", key).log("continuous backup: {}", StatusText.truncate(message));
     }
 
+    public void storing(StoredSegment segment) {
+        upkeep.trust(segment);
+    }
+
     private void stop() {
         Running last = running;
         running = null;
@@ -336,7 +342,14 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
 
     @Override
     public void close() {
-        upkeep.close();
-        stop();
+        try (upkeep) {
+            stop();
+            EtcdBackupSchedule schedule = services.caches().schedules().store().get(key);
+            if (schedule != null && uid.equals(schedule.getMetadata().getUid())) {
+                upkeep.copyLast(schedule, services.clock().instant());
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

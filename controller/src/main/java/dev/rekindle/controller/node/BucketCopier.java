@@ -1,5 +1,8 @@
 package dev.rekindle.controller.node;
 
+import dev.rekindle.repository.mirror.Mirror;
+import dev.rekindle.repository.copy.CopyResult;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.api.Reason;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.common.names.ControlPlaneNames;
@@ -14,12 +17,9 @@ import dev.rekindle.repository.catalogue.Catalogue;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.catalogue.CatalogueReader;
 import dev.rekindle.repository.copy.CopyException;
-import dev.rekindle.repository.copy.EncryptingCopy;
 import dev.rekindle.repository.encoding.EncodingException;
 import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.LogIndex;
-import dev.rekindle.repository.log.LogRetention;
-import dev.rekindle.repository.manifest.ManifestSigner;
 import dev.rekindle.repository.retention.PruneJob;
 import dev.rekindle.repository.retention.PruneReport;
 import dev.rekindle.repository.retention.RetentionPolicy;
@@ -101,19 +101,23 @@ final class BucketCopier implements AutoCloseable {
 
     private Duration pass() throws IOException {
         Instant now = clock.instant();
-        List<CatalogueEntry> backups = NodeDisk.backups(local).stream()
+        Catalogue disk = new CatalogueReader(local, Optional.empty()).read(ObjectPrefix.ROOT).withoutSubdirectories();
+        List<HistoryRecord> records = disk.history().records();
+        List<CatalogueEntry> backups = disk.entries().stream()
                 .filter(entry -> entry.verified() && !entry.time().isAfter(now))
                 .toList();
         failures.keySet().retainAll(backups.stream().map(CopyState::idOf).collect(Collectors.toSet()));
         // If the store fails, all of these count as failed, and so are copied later even after a newer one.
-        var pending = new ArrayDeque<>(pending(backups, now));
+        var pending = new ArrayDeque<>(pending(backups, records, now));
         try {
             OpenDestination destination = target.reopen();
-            list(destination);
-            pending = new ArrayDeque<>(pending(backups, now));
+            List<HistoryRecord> held = list(destination).history().records();
+            pending = new ArrayDeque<>(pending(backups, records, now));
+            Mirror mirror = target.mirror(local, destination, directory);
+            mirror.copyHistory(records.stream().filter(each -> !held.contains(each)).toList());
             boolean hasCopied = false;
             while (!pending.isEmpty()) {
-                hasCopied |= copy(destination, pending.getFirst());
+                hasCopied |= copy(mirror, destination, pending.getFirst());
                 pending.removeFirst();
             }
             if (hasCopied) {
@@ -137,27 +141,30 @@ final class BucketCopier implements AutoCloseable {
     }
 
     /** Returns the newest backup, those after the newest copy, and those that failed. Retention has deleted the copies of others. */
-    private List<CatalogueEntry> pending(List<CatalogueEntry> newestFirst, Instant now) {
+    private List<CatalogueEntry> pending(List<CatalogueEntry> newestFirst, List<HistoryRecord> records, Instant now) {
         Map<String, CatalogueEntry> stored = state.stored().orElse(Map.of());
         Instant newestCopy = stored.values().stream()
                 .map(CatalogueEntry::time)
                 .filter(now::isAfter)
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.MAX);
+        // An empty bucket also gets the backups that the window and the history need.
+        boolean isEmpty = state.stored().filter(Map::isEmpty).isPresent();
+        List<CatalogueEntry> evidence = Mirror.evidence(newestFirst, records);
         return newestFirst.stream()
                 .filter(entry -> !stored.containsKey(CopyState.idOf(entry)))
                 .filter(entry -> Optional.ofNullable(failures.get(CopyState.idOf(entry)))
                         .map(failure -> !failure.isFinal())
                         .orElse(entry.equals(newestFirst.getFirst())
-                                || entry.time().isAfter(newestCopy)))
+                                || entry.time().isAfter(newestCopy)
+                                || (isEmpty && (entry.logBase() || evidence.contains(entry)))))
                 .toList();
     }
 
     /** Returns false if this backup cannot be copied, and throws if the store fails. */
-    private boolean copy(OpenDestination destination, CatalogueEntry entry) throws IOException, ProblemException {
-        ManifestSigner signer = target.signer(destination);
+    private boolean copy(Mirror mirror, OpenDestination destination, CatalogueEntry entry) throws IOException {
         try {
-            new EncryptingCopy(local, destination.store(), destination.encoding(), signer).run(entry, directory);
+            CopyResult _ = mirror.copyBackup(entry, List.of(), _ -> {});
         } catch (CopyException | SnapshotCorruptException | EncodingException e) {
             failed(entry, e, true);
             return false;
@@ -179,8 +186,7 @@ final class BucketCopier implements AutoCloseable {
         if (window.isPresent()) {
             // This comes first, because it pins the backups that the changes need.
             var log = new ChangeLog(destination.store(), directory, destination.verifier(), List.of());
-            LogRetention.plan(LogIndex.read(log), clock.instant(), window.get())
-                    .applyAsAllowed(log)
+            Mirror.applyWindow(LogIndex.read(log), clock.instant(), window.get())
                     .ifPresent(denied -> LOG.atWarn()
                             .addKeyValue("destination", name)
                             .log("old changes stay: {}", denied.getMessage()));

@@ -1,5 +1,9 @@
 package dev.rekindle.controller.node;
 
+import dev.rekindle.repository.mirror.Mirror;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.api.Reason;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
@@ -38,8 +42,9 @@ final class CopyTarget implements AutoCloseable {
         }
     }
 
-    /** Returns the signer, if a restore would trust it. */
-    ManifestSigner signer(OpenDestination destination) throws IOException, ProblemException {
+    /** Returns the mirror of a node's disk, if a restore would trust its signatures. */
+    Mirror mirror(ObjectStore disk, OpenDestination destination, ObjectPrefix directory)
+            throws IOException, ProblemException {
         ManifestSigner signer = destination.signer().orElseThrow();
         byte[] sample = new byte[1];
         if (!destination
@@ -52,7 +57,7 @@ final class CopyTarget implements AutoCloseable {
                     "controlPlane.trustedKeys of destination " + name + " lacks the signing key " + signer.keyId()
                             + ", so no restore would take the copy; correct either");
         }
-        return signer;
+        return Mirror.ofNode(disk, new ChangeLog(destination.store(), directory), destination.encoding(), signer);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.rekindle.controller.node;
 
+import dev.rekindle.repository.mirror.Mirror;
+import java.util.Comparator;
 import dev.rekindle.api.Reason;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
@@ -10,7 +12,6 @@ import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.ListedSegment;
 import dev.rekindle.repository.log.LogCopy;
-import dev.rekindle.repository.log.SegmentId;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.time.Duration;
@@ -39,8 +40,9 @@ final class SegmentCopier implements AutoCloseable {
     private volatile Optional<ProblemException> problem = Optional.empty();
 
     // Only the loop's thread uses these.
-    private @Nullable LogCopy copy;
-    private Optional<SegmentId> copied = Optional.empty();
+    private @Nullable Mirror mirror;
+    private LogCopy.Result copied = LogCopy.Result.NONE;
+    private boolean isFailing;
     private long reopenNanos;
     private long listNanos = System.nanoTime();
 
@@ -63,55 +65,66 @@ final class SegmentCopier implements AutoCloseable {
     }
 
     private Duration pass() {
-        boolean hadProblem = problem.isPresent();
         try {
-            if (copied.isPresent() && local.find(copied.get().next()).isPresent()) {
-                LogCopy current = open();
-                remember(copied.isPresent() ? current.after(copied.get()) : current.all());
+            if (copied.last().isPresent() && local.find(copied.last().get().next()).isPresent()) {
+                copy();
             } else if (System.nanoTime() - listNanos >= 0) {
                 List<ListedSegment> listed = local.list();
-                if (!listed.isEmpty()
-                        && !copied.equals(Optional.of(listed.getLast().id()))) {
-                    remember(open().all());
+                if (!listed.isEmpty() && !copied.last().equals(Optional.of(listed.getLast().id()))) {
+                    copied = LogCopy.Result.NONE;
+                    copy();
                 }
                 listNanos = System.nanoTime() + QUIET_INTERVAL.toNanos();
             }
-            problem = Optional.empty();
+            isFailing = false;
+            report(gap());
+            return POLL_INTERVAL;
         } catch (ProblemException | IOException | KubernetesClientException e) {
-            ProblemException cause = Problems.of(e, Reason.BUCKET_NOT_FOUND);
-            LOG.atWarn().addKeyValue("destination", name).log("cannot copy changes: {}", cause.userMessage());
             // The first cause stays, so that retries do not write the status.
-            problem = problem.or(() -> Optional.of(cause));
+            if (!isFailing) {
+                report(Optional.of(Problems.of(e, Reason.BUCKET_NOT_FOUND)));
+            }
+            isFailing = true;
             // Only a listing shows which segments have arrived.
-            copy = null;
-            copied = Optional.empty();
+            mirror = null;
+            copied = LogCopy.Result.NONE;
+            return RETRY_INTERVAL;
         }
-        if (hadProblem != problem.isPresent()) {
+    }
+
+    /** Returns the newest gap of the copy, until it has left the node's window. */
+    private Optional<ProblemException> gap() throws IOException {
+        Optional<LogCopy.Problem> gap = copied.problems().stream().max(Comparator.comparing(LogCopy.Problem::segment));
+        return gap.isPresent()
+                        && (local.find(gap.get().segment()).isPresent()
+                                || local.find(gap.get().segment().next()).isPresent())
+                ? Optional.of(new ProblemException(
+                        Reason.SNAPSHOT_CORRUPT, "the copy of the change log has a gap: " + gap.get().message()))
+                : Optional.empty();
+    }
+
+    private void report(Optional<ProblemException> next) {
+        Optional<String> message = next.map(ProblemException::userMessage);
+        if (!message.equals(problem.map(ProblemException::userMessage))) {
+            message.ifPresent(text -> LOG.atWarn().addKeyValue("destination", name).log("cannot copy changes: {}", text));
+            problem = next;
             listener.run();
         }
-        return problem.isPresent() ? RETRY_INTERVAL : POLL_INTERVAL;
     }
 
-    private void remember(LogCopy.Result result) {
-        result.problems()
-                .forEach(damage -> LOG.atWarn().addKeyValue("destination", name).log("not copied: {}", damage));
-        copied = result.last();
-        listNanos = System.nanoTime() + QUIET_INTERVAL.toNanos();
-    }
-
-    private LogCopy open() throws ProblemException, IOException {
-        if (copy == null || System.nanoTime() - reopenNanos >= 0) {
+    private void copy() throws ProblemException, IOException {
+        if (mirror == null || System.nanoTime() - reopenNanos >= 0) {
             OpenDestination destination = target.reopen();
-            var remote = new ChangeLog(destination.store(), directory);
-            if (copied.isPresent() && remote.find(copied.get()).isEmpty()) {
+            if (copied.last().isPresent()
+                    && new ChangeLog(destination.store(), directory).find(copied.last().get()).isEmpty()) {
                 // The destination names another bucket now.
-                copied = Optional.empty();
+                copied = LogCopy.Result.NONE;
             }
-            copy = new LogCopy(
-                    local, remote, Optional.of(target.signer(destination)), Optional.of(destination.encoding()));
+            mirror = target.mirror(local.store(), destination, directory);
             reopenNanos = System.nanoTime() + REOPEN_INTERVAL.toNanos();
         }
-        return copy;
+        copied = mirror.copyChanges(copied);
+        listNanos = System.nanoTime() + QUIET_INTERVAL.toNanos();
     }
 
     @Override

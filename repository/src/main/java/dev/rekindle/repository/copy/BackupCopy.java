@@ -1,5 +1,11 @@
 package dev.rekindle.repository.copy;
 
+import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.encoding.EncodedUpload;
+import dev.rekindle.repository.catalogue.StoredHistory;
+import dev.rekindle.repository.history.HistoryRecord;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
+import dev.rekindle.repository.catalogue.SmallObjects;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.ObjectKey;
@@ -47,6 +53,10 @@ public final class BackupCopy {
     private final ObjectStore to;
     private final LongConsumer progress;
 
+    private interface ManifestStep {
+        Manifest write() throws IOException;
+    }
+
     private record Source(StoredObject object, Reading.Parsed manifest) {
         Manifest described() {
             return manifest.manifest();
@@ -75,8 +85,7 @@ public final class BackupCopy {
     public CopyResult run(CopyRequest request) throws IOException {
         Source source = inspectSource(request);
         requireName(request, source);
-        var publication = new Publication(to, request.signature().signedBy());
-        publication.requireFree(request.destination());
+        Publication publication = begin(request, request.destination());
         StoredObject stored;
         boolean plain = source.described().encoding().isEmpty()
                 && BackupKeys.encoding(request.source().object()).isEmpty();
@@ -93,13 +102,86 @@ public final class BackupCopy {
             }
             stored = upload.complete();
         }
+        Manifest.StoredBytes bytes = source.described().object();
+        Manifest manifest = complete(
+                publication, request.destination(), stored, bytes.size(), bytes.sha256(),
+                () -> publish(publication, request, source, stored));
+        return new CopyResult(stored, manifest, proof, source.manifest().signature());
+    }
+
+    /** Copies a node's plain backup with its files into a directory to which nothing else writes, and encrypts it on the way. */
+    public CopyResult encrypt(CatalogueEntry entry, CopyRequest request, ObjectEncoding encoding) throws IOException {
+        if (encoding.recipients().isEmpty()) {
+            throw new IllegalArgumentException("a control plane's backup leaves its node only encrypted");
+        }
+        Manifest source = entry.state().readManifest().orElseThrow();
+        StoredObject object = entry.object().orElseThrow();
+        String name = request.destination().object().value();
+        var plainKey = new ObjectKey(name.substring(0, name.length() - BackupKeys.encoding(entry.key()).length()));
+        BackupKeys keys = new BackupKeys(plainKey, request.destination().manifest()).encoded(encoding);
+        Optional<byte[]> files = entry.hasFiles()
+                ? Optional.of(FilesScan.read(
+                        from, entry.files().orElseThrow(), source.ofFiles().orElseThrow(), Optional.empty()))
+                : Optional.empty();
+        deleteInterrupted(keys);
+        Publication publication = begin(request, keys);
+        EncodedUpload.StoredForm form;
+        StoredObject stored;
+        try (Upload upload = to.create(keys.object(), request.metadata(), source.plain().size());
+                var encoded = new EncodedUpload(
+                        upload, encoding, source.source().clusterId(), source.time().started())) {
+            requireNone(object, source.verify(DeepScan.of(from, object, source, Optional.empty(), encoded::write)));
+            form = encoded.finish(source.plain().size(), source.plain().sha256());
+            stored = upload.complete();
+        }
+        Manifest written = complete(publication, keys, stored, form.size(), form.sha256(), () -> {
+            var manifest = new Manifest(
+                    Manifest.ENCODED_FORMAT,
+                    Manifest.StoredBytes.of(stored, form.sha256()),
+                    form.encoding(),
+                    source.snapshot(),
+                    source.source(),
+                    source.backup(),
+                    source.time(),
+                    source.tool(),
+                    source.controlPlane().map(plane -> plane.withFiles(Optional.empty())));
+            if (files.isPresent()) {
+                return publication.writeWithFiles(keys, request.metadata(), manifest, files.get(), encoding.recipients());
+            }
+            publication.write(keys, manifest);
+            return manifest;
+        });
+        return new CopyResult(stored, written, Proof.SNAPSHOT, entry.signatureCheck());
+    }
+
+    /** Deletes what a killed copy left. Without the manifest, which has the data key, nothing can decrypt it. */
+    private void deleteInterrupted(BackupKeys keys) throws ObjectStoreException {
+        if (to.head(keys.manifest()).isEmpty()) {
+            for (ObjectKey key : List.of(keys.object(), BackupKeys.filesOf(keys.manifest(), true), keys.signature())) {
+                SmallObjects.delete(to, key);
+            }
+        }
+    }
+
+    /** Stores the history first, so that no reader sees the copy without its explanation. */
+    private Publication begin(CopyRequest request, BackupKeys keys) throws IOException {
+        var publication = new Publication(to, request.signature().signedBy());
+        publication.requireFree(keys);
+        for (HistoryRecord record : request.history()) {
+            StoredHistory.publish(to, BackupKeys.directoryOf(keys.object()), record, publication.signer());
+        }
+        return publication;
+    }
+
+    /** Verifies a stored object and writes its manifest, or else deletes it. */
+    private static Manifest complete(
+            Publication publication, BackupKeys keys, StoredObject stored, long size, String sha256, ManifestStep step)
+            throws IOException {
         try {
-            Manifest.StoredBytes bytes = source.described().object();
-            publication.prove(stored, bytes.size(), bytes.sha256());
-            Manifest manifest = publish(publication, request, source, stored);
-            return new CopyResult(stored, manifest, proof, source.manifest().signature());
+            publication.prove(stored, size, sha256);
+            return step.write();
         } catch (IOException | RuntimeException e) {
-            publication.withdraw(request.destination(), stored, e);
+            publication.withdraw(keys, stored, e);
             throw e;
         }
     }
@@ -141,18 +223,14 @@ public final class BackupCopy {
         requireEqual(source, "controlPlane.files.object.sha256", expected.sha256(), Sha256.hexOf(bytes));
         StoredObject stored =
                 publication.put(BackupKeys.filesOf(request.destination().manifest(), true), request.metadata(), bytes);
-        try {
-            publication.prove(stored, expected.size(), expected.sha256());
+        return complete(publication, request.destination(), stored, expected.size(), expected.sha256(), () -> {
             var files = new ControlPlane.StoredFiles(
                     Manifest.StoredBytes.of(stored, expected.sha256()),
                     encrypted.get().encoding());
             Manifest manifest = ManifestContent.forCopy(source.described(), object, Optional.of(files));
             publication.write(request.destination(), manifest);
             return manifest;
-        } catch (IOException | RuntimeException e) {
-            publication.withdraw(request.destination(), stored, e);
-            throw e;
-        }
+        });
     }
 
     /** Runs the checks that do not need the snapshot's content. */
@@ -210,10 +288,7 @@ public final class BackupCopy {
                         "copy-upload",
                         (bytes, _) -> upload.write(bytes)),
                 progress);
-        List<Manifest.Difference> differences = source.described().verify(scanner.finish());
-        if (!differences.isEmpty()) {
-            throw differs(source, differences.stream().map(Object::toString).collect(Collectors.joining("; ")));
-        }
+        requireNone(source.object(), source.described().verify(scanner.finish()));
     }
 
     private void copyBytes(ReadableByteChannel in, Upload upload, Source source) throws IOException {
@@ -252,15 +327,18 @@ public final class BackupCopy {
 
     private void requireEqual(Source source, String field, Object expected, Object found) throws CopyException {
         if (!expected.equals(found)) {
-            throw differs(source, new Manifest.Difference(field, expected.toString(), found.toString()).toString());
+            requireNone(source.object(), List.of(new Manifest.Difference(field, expected.toString(), found.toString())));
         }
     }
 
-    private CopyException differs(Source source, String differences) {
-        return new CopyException(
-                Reason.SOURCE_DIFFERS,
-                name(source.object().key()) + " does not match its manifest: " + differences
-                        + "; nothing was copied, verify the source");
+    private void requireNone(StoredObject object, List<Manifest.Difference> differences) throws CopyException {
+        if (!differences.isEmpty()) {
+            throw new CopyException(
+                    Reason.SOURCE_DIFFERS,
+                    name(object.key()) + " does not match its manifest: "
+                            + differences.stream().map(Object::toString).collect(Collectors.joining("; "))
+                            + "; nothing was copied, verify the source");
+        }
     }
 
     private String name(ObjectKey key) {

@@ -22,6 +22,14 @@ public sealed interface CopySignature {
     /** Signs the copy without verifying the source's signature, for callers that pin the manifest version. */
     record SignUnchecked(ManifestSigner signer) implements CopySignature {}
 
+    /** Returns what fits the keys of two destinations, for callers that pin the manifest version. */
+    static CopySignature of(Optional<ManifestVerifier> verifier, Optional<ManifestSigner> signer) {
+        if (signer.isEmpty()) {
+            return new Drop(verifier);
+        }
+        return verifier.isPresent() ? new Replace(verifier.get(), signer.get()) : new SignUnchecked(signer.get());
+    }
+
     /** Returns the verifier for the source. */
     default Optional<ManifestVerifier> checkedBy() {
         return switch (this) {

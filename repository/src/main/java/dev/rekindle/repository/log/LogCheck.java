@@ -1,5 +1,7 @@
 package dev.rekindle.repository.log;
 
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,14 +17,9 @@ public record LogCheck(long segments, long bytes, long notDecoded, List<String> 
     /** Checks a log. Throws if the store or a key fails, since that says nothing about the log. */
     public static LogCheck of(ChangeLog log) throws IOException {
         List<ListedSegment> listed = log.list();
-        var problems = new ArrayList<String>();
+        var problems = new ArrayList<>(holes(listed).values());
         long notDecoded = 0;
         for (List<ListedSegment> run : SegmentRun.split(listed)) {
-            SegmentId first = run.getFirst().id();
-            // Retention shortens only the start of the log.
-            if (first.sequence() > 1 && !first.equals(listed.getFirst().id())) {
-                problems.add("segments before " + first.path() + " are missing");
-            }
             try (SegmentReader reader = log.read(run)) {
                 while (reader.hasNext()) {
                     try {
@@ -46,5 +43,16 @@ public record LogCheck(long segments, long bytes, long notDecoded, List<String> 
                 listed.stream().mapToLong(segment -> segment.object().size()).sum(),
                 notDecoded,
                 List.copyOf(problems));
+    }
+
+    /** Describes each hole, by the segment after it. Retention shortens only the start of a log. */
+    static NavigableMap<SegmentId, String> holes(List<ListedSegment> listed) {
+        var holes = new TreeMap<SegmentId, String>();
+        SegmentRun.split(listed).stream()
+                .skip(1)
+                .map(run -> run.getFirst().id())
+                .filter(first -> first.sequence() > 1)
+                .forEach(first -> holes.put(first, "segments before " + first.path() + " are missing"));
+        return holes;
     }
 }

@@ -1,103 +1,177 @@
 package dev.rekindle.repository.log;
 
+import java.util.function.Predicate;
+import java.util.Collections;
+import java.util.TreeMap;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.encoding.ObjectEncoding;
 import dev.rekindle.repository.manifest.ManifestSigner;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableSet;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
-/** Copies the segments that another log lacks, oldest first, and checks each. Not thread-safe. */
-public final class LogCopy {
+/**
+ * Copies the segments that another log lacks, oldest first, and checks each. Programs use it through a mirror.
+ *
+ * @param signer replaces the signatures; without it they stay, and stay valid
+ * @param isOwn tells which segments may be signed although no signature of theirs was verified
+ * @param encoding encodes the changes again, which gives the copy a chain of its own
+ * @param onlyEncrypted leaves out plain changes. A source may have begun or ceased to encrypt at any segment.
+ */
+public record LogCopy(
+        ChangeLog source,
+        ChangeLog target,
+        Optional<ManifestSigner> signer,
+        Predicate<SegmentFile> isOwn,
+        Optional<ObjectEncoding> encoding,
+        boolean onlyEncrypted) {
 
-    private final ChangeLog source;
-    private final ChangeLog target;
-    private final Optional<ManifestSigner> signer;
-    private final Optional<ObjectEncoding> encoding;
-    private boolean onlyEncrypted;
+    /** Why the copy has a gap at a segment. */
+    public record Problem(Kind kind, SegmentId segment, String message) {
+        /** What is wrong with the segment. */
+        public enum Kind {
+            DAMAGED,
+            MISSING,
+            UNTRUSTED,
+            NOT_ENCRYPTED
+        }
+
+        /** Returns the reason to leave the segment out of an index. */
+        public LogException asDamage() {
+            return LogException.damaged(segment, message);
+        }
+    }
 
     /**
      * What a call copied.
      *
-     * @param last the source's newest segment that has been handled, for {@link #after}
-     * @param problems the damaged segments, which are left out
+     * @param last the source's newest segment that has been handled
+     * @param problems those since the last listing
      */
-    public record Result(long segments, long bytes, Optional<SegmentId> last, List<String> problems) {}
-
-    /**
-     * Prepares a copy.
-     *
-     * @param signer replaces the signatures; without it they stay, and stay valid
-     * @param encoding encodes the changes again, which gives the copy a chain of its own
-     */
-    public LogCopy(
-            ChangeLog source, ChangeLog target, Optional<ManifestSigner> signer, Optional<ObjectEncoding> encoding) {
-        this.source = source;
-        this.target = target;
-        this.signer = signer;
-        this.encoding = encoding;
+    public record Result(long segments, long bytes, Optional<SegmentId> last, List<Problem> problems) {
+        public static final Result NONE = new Result(0, 0, Optional.empty(), List.of());
     }
 
-    /** Leaves out and reports plain changes. A source may have begun or ceased to encrypt at any segment. */
-    public void requireEncrypted() {
-        onlyEncrypted = true;
-    }
-
-    /** Lists both logs and copies the difference, except what the target's retention has deleted. */
-    public Result all() throws IOException {
-        NavigableSet<SegmentId> present =
-                target.list().stream().map(ListedSegment::id).collect(Collectors.toCollection(TreeSet::new));
-        List<ListedSegment> listed = source.list();
-        return copy(
-                listed.stream()
-                        .filter(each -> !present.contains(each.id())
-                                && (present.isEmpty() || each.id().compareTo(present.first()) > 0))
-                        .toList(),
-                listed.reversed().stream().findFirst().map(ListedSegment::id));
-    }
-
-    /** Copies what follows a segment in its timeline, without a listing. A new timeline needs {@link #all}. */
-    public Result after(SegmentId copied) throws IOException {
-        var added = new ArrayList<ListedSegment>();
-        for (var next = source.find(copied.next());
-                next.isPresent();
-                next = source.find(next.get().id().next())) {
-            added.add(next.get());
+    /** Copies the difference between two listings, except what the target's retention has deleted. */
+    public Result all(LogIndex from, LogIndex held) throws IOException {
+        var present = new TreeMap<SegmentId, ListedSegment>();
+        held.segments().forEach(each -> present.put(each.id(), each));
+        if (from.segments().isEmpty()) {
+            return Result.NONE;
         }
-        return copy(
-                added, Optional.of(added.isEmpty() ? copied : added.getLast().id()));
+        SegmentId first = from.segments().getFirst().id();
+        SegmentId start = present.isEmpty() || present.firstKey().compareTo(first) <= 0
+                ? first
+                : from.aroundDamage(() -> firstNeeded(from, held));
+        var problems = new ArrayList<Problem>();
+        var lacking = new ArrayList<ListedSegment>();
+        for (ListedSegment segment : from.segments()) {
+            ListedSegment copy = present.get(segment.id());
+            if (copy == null) {
+                // Encryption never gives the same bytes again, so the following copy would not continue a new one.
+                boolean fits = encoding.isEmpty() || !present.containsKey(segment.id().next());
+                if (fits && segment.id().compareTo(start) >= 0) {
+                    lacking.add(segment);
+                    present.put(segment.id(), segment);
+                }
+            } else if (encoding.isEmpty() && copy.object().size() < segment.object().size()) {
+                checkCut(copy).ifPresent(problems::add);
+            }
+        }
+        LogCheck.holes(List.copyOf(present.values()))
+                .tailMap(start, false)
+                .forEach((next, hole) -> problems.add(new Problem(
+                        Problem.Kind.MISSING, new SegmentId(next.timeline(), next.sequence() - 1), hole)));
+        return copy(lacking, from.segments().getLast().id(), problems);
     }
 
-    private Result copy(List<ListedSegment> segments, Optional<SegmentId> last) throws IOException {
-        var problems = new ArrayList<String>();
-        long bytes = 0;
+    /** Retention pins a base and keeps the segments after it. If those are gone, something else has lost them. */
+    private static SegmentId firstNeeded(LogIndex from, LogIndex held) throws IOException {
+        var stranded = new ArrayList<>(held.backups());
+        if (stranded.stream().anyMatch(CatalogueEntry::logBase)) {
+            stranded.removeIf(backup -> !backup.logBase());
+        }
+        held.restorable().forEach(part -> stranded.removeAll(part.bases()));
+        var needed = new ArrayList<>(List.of(held.segments().getFirst().id()));
+        for (CatalogueEntry base : stranded) {
+            for (SegmentRun run : from.runs()) {
+                if (run.spans(LogIndex.manifest(base))) {
+                    run.from(header -> header.lastRevision() > LogIndex.revision(base)
+                                    || !header.end().isBefore(base.time()))
+                            .stream()
+                            .limit(1)
+                            .forEach(segment -> needed.add(segment.id()));
+                }
+            }
+        }
+        return Collections.min(needed);
+    }
+
+    private Optional<Problem> checkCut(ListedSegment copy) throws IOException {
+        try {
+            StoredSegment _ = target.header(copy);
+            return Optional.empty();
+        } catch (LogException _) {
+            return Optional.of(new Problem(
+                    Problem.Kind.DAMAGED,
+                    copy.id(),
+                    target.store().location() + copy.object().key() + " is incomplete; delete it, and copy again"));
+        }
+    }
+
+    /** Copies what has been added to the timeline since a result, without a listing. A new timeline needs {@link #all}. */
+    public Result after(Result before) throws IOException {
+        var added = new ArrayList<ListedSegment>();
+        SegmentId last = before.last().orElseThrow();
+        for (var next = source.find(last.next()); next.isPresent(); next = source.find(last.next())) {
+            added.add(next.get());
+            last = last.next();
+        }
+        return copy(added, last, before.problems());
+    }
+
+    private Result copy(List<ListedSegment> segments, SegmentId last, List<Problem> known) throws IOException {
+        var problems = new ArrayList<>(known);
+        var sizes = new LongSummaryStatistics();
         for (List<ListedSegment> run : SegmentRun.split(segments)) {
             try (SegmentReader reader = source.read(run)) {
-                while (reader.hasNext()) {
+                for (ListedSegment segment : run) {
                     try {
                         SegmentFile file = reader.nextFile();
-                        SegmentFile copy = encoding.isPresent()
-                                ? encodedAnew(file, encoding.get())
-                                : signer.map(file::signedBy).orElse(file);
-                        SegmentHeader header = copy.stored().header();
-                        if (onlyEncrypted && !copy.isEncrypted() && header.lastRevision() > header.afterRevision()) {
-                            problems.add(
-                                    "segment " + header.id().path()
-                                            + " is not encrypted, so it is not copied; the copy has a gap until the next full backup");
-                            continue;
+                        Optional<Problem> objection = objection(file);
+                        objection.ifPresent(problems::add);
+                        if (objection.isEmpty()) {
+                            SegmentFile copy = encoding.isPresent()
+                                    ? encodedAnew(file, encoding.get())
+                                    : signer.map(file::signedBy).orElse(file);
+                            target.append(copy);
+                            sizes.accept(copy.bytes().size());
                         }
-                        target.append(copy);
-                        bytes += copy.bytes().size();
                     } catch (LogException e) {
-                        problems.add(String.valueOf(e.getMessage()));
+                        problems.add(new Problem(Problem.Kind.DAMAGED, segment.id(), String.valueOf(e.getMessage())));
                     }
                 }
             }
         }
-        return new Result(segments.size() - problems.size(), bytes, last, List.copyOf(problems));
+        return new Result(sizes.getCount(), sizes.getSum(), Optional.of(last), List.copyOf(problems));
+    }
+
+    private Optional<Problem> objection(SegmentFile file) {
+        SegmentHeader header = file.stored().header();
+        String gap = "segment " + header.id().path() + " is not copied, and the copy has a gap until the next full backup: ";
+        // A verifier has rejected a wrong signature by now, but may accept a missing one.
+        boolean verified = source.verifier().isPresent() && file.isSigned();
+        if (signer.isPresent() && !verified && !isOwn.test(file)) {
+            return Optional.of(new Problem(
+                    Problem.Kind.UNTRUSTED,
+                    header.id(),
+                    gap + "nothing shows who wrote it, so it cannot be signed; sign in the first store too"));
+        }
+        return onlyEncrypted && !file.isEncrypted() && header.lastRevision() > header.afterRevision()
+                ? Optional.of(new Problem(Problem.Kind.NOT_ENCRYPTED, header.id(), gap + "it is not encrypted"))
+                : Optional.empty();
     }
 
     private SegmentFile encodedAnew(SegmentFile file, ObjectEncoding other) throws IOException {

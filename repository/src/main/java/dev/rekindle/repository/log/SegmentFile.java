@@ -181,6 +181,15 @@ public final class SegmentFile {
         return !body.recipients().isEmpty();
     }
 
+    boolean isSigned() {
+        return bytes.byteAt(lineEnd(bytes, 0) + 1) != '\n';
+    }
+
+    /** Returns whether this key has signed it. Ed25519 gives the same signature each time. */
+    public boolean isSignedBy(ManifestSigner signer) {
+        return signedBy(signer).bytes.equals(bytes);
+    }
+
     /** Returns the same segment with another signature, which leaves the chain intact. */
     SegmentFile signedBy(ManifestSigner signer) {
         ByteString text = bytes.substring(0, lineEnd(bytes, 0));

@@ -334,7 +334,7 @@ class BackupCopyIT {
 
     private void copyOf(ObjectVersion manifest, CopySignature signature) throws IOException {
         new BackupCopy(from, to, bytes -> {})
-                .run(new CopyRequest(source, TARGET, signature, Optional.of(manifest), Metadata.NONE));
+                .run(new CopyRequest(source, TARGET, signature, Optional.of(manifest), Metadata.NONE, List.of()));
     }
 
     @Test

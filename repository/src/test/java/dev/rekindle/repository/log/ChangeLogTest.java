@@ -1,5 +1,7 @@
 package dev.rekindle.repository.log;
 
+import dev.rekindle.repository.mirror.Mirror;
+import dev.rekindle.repository.copy.CopySignature;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -96,18 +98,13 @@ class ChangeLogTest {
         PrivateKeys key = PrivateKeys.generate();
         TestKey signing = TestKey.in(directory, "signing");
         var verifier = Optional.of(ManifestVerifier.of(List.of(signing.publicPem()), ManifestVerifier.Demand.REQUIRED));
-        var copier = new LogCopy(
-                written.log,
-                copy.log,
-                Optional.of(signing.signer()),
-                Optional.of(new ObjectEncoding(
-                        Compression.GZIP,
-                        Optional.of(new Recipients(
-                                List.of(key.publicKey(), PrivateKeys.generate().publicKey()))))));
+        var recipients = new Recipients(List.of(key.publicKey(), PrivateKeys.generate().publicKey()));
+        var mirror = Mirror.ofNode(
+                written.store, copy.log, new ObjectEncoding(Compression.GZIP, Optional.of(recipients)), signing.signer());
 
-        SegmentId last = copier.all().last().orElseThrow();
+        LogCopy.Result first = mirror.copyChanges(LogCopy.Result.NONE);
         written.timeline(0, 100, 3);
-        assertThat(copier.after(last).segments()).isOne();
+        assertThat(mirror.copyChanges(first).segments()).isOne();
 
         assertThat(readAll(new ChangeLog(copy.store, ObjectPrefix.ROOT, verifier, List.of(key))))
                 .isEqualTo(LongStream.rangeClosed(101, 118)
@@ -129,7 +126,8 @@ class ChangeLogTest {
         Files.write(damaged, bytes);
         var copy = new WrittenLog(directory.resolve("copy"));
 
-        LogCopy.Result result = new LogCopy(written.log, copy.log, Optional.empty(), Optional.empty()).all();
+        LogCopy.Result result = Mirror.of(written.log, copy.log, new CopySignature.Refuse(), _ -> false, false)
+                .copyChanges(LogCopy.Result.NONE);
 
         assertThat(result.problems()).singleElement().asString().contains("0000000002.segment");
         assertThat(result.segments()).isEqualTo(2);
@@ -144,10 +142,9 @@ class ChangeLogTest {
                 last.withId(SegmentId.first(last.end(), Optional.empty())).withAfterRevision(last.lastRevision());
         written.log.append(SegmentFile.seal(empty, List.of(), ObjectEncoding.PLAIN, Optional.empty()));
         var copy = new WrittenLog(directory.resolve("copy"));
-        var copier = new LogCopy(written.log, copy.log, Optional.empty(), Optional.empty());
-        copier.requireEncrypted();
+        var mirror = Mirror.of(written.log, copy.log, new CopySignature.Refuse(), _ -> false, true);
 
-        assertThat(copier.all().problems()).singleElement().asString().contains("not encrypted");
+        assertThat(mirror.copyChanges(LogCopy.Result.NONE).problems()).singleElement().asString().contains("not encrypted");
         assertThat(copy.log.list()).extracting(ListedSegment::id).containsExactly(empty.id());
     }
 
