@@ -1,5 +1,13 @@
 package dev.rekindle.controller;
 
+import java.time.Instant;
+import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.manifest.SigningKeys;
+import java.util.Map;
+import dev.rekindle.repository.log.SegmentId;
+import dev.rekindle.repository.log.SegmentHeader;
+import dev.rekindle.repository.log.SegmentFile;
+import dev.rekindle.repository.log.TimeMark;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,11 +45,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The whole controller records a real etcd. */
 @ApiServer
-@Core
 class ContinuousIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
+    @Core
     @Test
     void followsSpecAndAccess(
             KubernetesApi api,
@@ -111,6 +119,42 @@ class ContinuousIT {
             // Each recorder has a directory for keys while it runs.
             controller.awaitNoKeys();
         }
+    }
+
+    @Test
+    void signsForACopyOnlyWhatItHasRecorded(
+            KubernetesApi api,
+            TestNamespace namespace,
+            @ObjectStore(StoreServer.MINIO) S3Bucket unsigned,
+            @ObjectStore(StoreServer.MINIO) S3Bucket signing)
+            throws Exception {
+        try (ApiFixture site = ApiFixture.of(api, namespace);
+                EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
+            Instant time = Instant.now().minusSeconds(600);
+            SegmentId id = SegmentId.first(time, Optional.empty());
+            var marks = List.of(new TimeMark(time, time, 1, 0, 0));
+            var header = new SegmentHeader(
+                    id, Optional.empty(), Optional.empty(), "cafe", 1, 1, 1, marks, List.of(), List.of(), List.of());
+            SegmentFile file = SegmentFile.seal(header, List.of(), ObjectEncoding.PLAIN, Optional.empty());
+            String foreign = "production/" + site.namespace() + "/edge/change_log/" + id.path();
+            unsigned.server().requests().put(unsigned.name(), foreign, file.bytes().toByteArray());
+            site.apply("apiVersion: v1\nkind: Secret\nmetadata: {name: signing, namespace: " + site.namespace()
+                    + "}\nstringData: " + Serialization.asJson(Map.of("privateKey", SigningKeys.generate().privatePem())));
+
+            try (var _ = RunningController.start(api, site.namespace(), RunningController.Options.DEFAULT)) {
+                String copy = site.destination(
+                        signing, signing.server().access(), "{from: All}", "signing: {keySecret: {name: signing}}");
+                var schedule = schedule(site, "edge", "edge", etcd, site.destination(unsigned), copy);
+                await(schedule, status -> status.lastSuccess() != null && !segments(signing).isEmpty());
+                etcd.api().put("just before", "the shutdown");
+            }
+
+            assertThat(segments(signing)).doesNotContain(foreign).hasSize(segments(unsigned).size() - 1);
+        }
+    }
+
+    private static List<String> segments(S3Bucket bucket) {
+        return bucket.server().requests().keys(bucket.name()).stream().filter(key -> key.endsWith(".segment")).toList();
     }
 
     /** Creates a schedule whose timetable takes no backup during a test. */

@@ -1,5 +1,8 @@
 package dev.rekindle.controller;
 
+import dev.rekindle.repository.catalogue.StoredHistory;
+import dev.rekindle.repository.history.HistoryRecord;
+import dev.rekindle.repository.log.SegmentId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.Condition;
@@ -322,6 +325,26 @@ class NodeAgentIT {
         assertThat(plan().continuousWindow()).isEmpty();
         assertThat(plan().logWindow()).contains(Duration.ofHours(3));
         assertThat(schedule().conditions()).hasSize(3);
+    }
+
+    @Test
+    void copiesHistoryAndReportsADamagedSegment(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) throws IOException {
+        try (var disk = FileStore.open(files.directory())) {
+            StoredHistory.publish(disk, ObjectPrefix.ROOT, HistoryRecord.undone(Instant.now(), "aa"), Optional.empty());
+        }
+        Path segment = file("change_log/" + SegmentId.first(Instant.now(), Optional.empty()).path());
+        Files.createDirectories(segment.getParent());
+        Files.writeString(segment, "damaged");
+        patchSchedule("{continuous: {window: 3h}, template: {copies: [" + destination(bucket, PrivateKeys.generate())
+                + "]}}");
+
+        Await.pollSlowly(
+                "the record",
+                SOON,
+                () -> bucket.server().requests().keys(bucket.name()).stream().anyMatch(key -> key.endsWith(".record")));
+        Await.until("the damage", SOON, () -> schedule().nodes().toString().contains("SnapshotCorrupt"));
+        Files.delete(segment);
+        Await.until("its end", SOON, () -> !schedule().nodes().toString().contains("SnapshotCorrupt"));
     }
 
     private String destination(S3Bucket bucket, PrivateKeys key) throws IOException {

@@ -1,5 +1,6 @@
 package dev.rekindle.backup.recorder;
 
+import dev.rekindle.repository.log.StoredSegment;
 import dev.rekindle.backup.recorder.RecorderState.Part;
 import dev.rekindle.etcd.ConnectionOptions;
 import dev.rekindle.etcd.Endpoint;
@@ -47,6 +48,9 @@ public final class ContinuousBackup implements AutoCloseable {
 
         /** Reports something for the log. It must not block. */
         void event(String message);
+
+        /** Names a segment of this recorder, before it is stored. It must not block. */
+        default void storing(StoredSegment segment) {}
     }
 
     private interface Task {

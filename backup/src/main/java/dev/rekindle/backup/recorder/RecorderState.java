@@ -1,5 +1,6 @@
 package dev.rekindle.backup.recorder;
 
+import dev.rekindle.repository.log.StoredSegment;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,6 +90,10 @@ final class RecorderState {
 
     Optional<String> problem() {
         return problems.values().stream().findFirst();
+    }
+
+    void storing(StoredSegment segment) {
+        listener.storing(segment);
     }
 
     void event(String message) {

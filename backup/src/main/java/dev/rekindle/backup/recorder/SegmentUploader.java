@@ -77,6 +77,7 @@ final class SegmentUploader {
             return;
         }
         maintenance.requireSpace(file.bytes().size());
+        state.storing(file.stored());
         try {
             config.log().append(file);
         } catch (ObjectStoreException e) {

@@ -1,5 +1,7 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.repository.catalogue.StoredHistory;
+import dev.rekindle.repository.history.HistoryRecord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -24,6 +26,7 @@ import dev.rekindle.testing.EtcdKeyValue;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
+import dev.rekindle.objectstore.file.FileStore;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -265,6 +268,26 @@ class ChangeLogCommandsIT {
                         .path("revision")
                         .asLong())
                 .isEqualTo(deletion - 1);
+    }
+
+    @Test
+    void copiesAnEarlierBackupToAPathAndOnwardsWithItsHistory() throws IOException {
+        Path near = Files.createDirectory(directory.resolve("near"));
+        Path far = Files.createDirectory(directory.resolve("far"));
+        Path file = directory.resolve("recovery");
+        run("key", "recovery", file, "--location", url).orFail();
+
+        JsonNode copy = CommandLineRun.inJson("copy", near, "--recovery-file", file, "--before", second, "--drop-signature")
+                .orFail()
+                .json();
+        assertThat(copy.path("object").asText()).contains("first-");
+        assertThat(copy.has("logSegments")).isFalse();
+
+        try (var store = FileStore.open(near)) {
+            StoredHistory.publish(store, ObjectPrefix.ROOT, HistoryRecord.undone(second, "aa"), Optional.empty());
+        }
+        CommandLineRun.of("copy", "--from", Path.of(URI.create(copy.path("object").asText())), far).orFail();
+        assertThat(far).isDirectoryRecursivelyContaining("glob:**.record");
     }
 
     @Test

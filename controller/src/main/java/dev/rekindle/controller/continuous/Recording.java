@@ -323,6 +323,7 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
         LOG.atInfo().addKeyValue("schedule", key).log("continuous backup: {}", StatusText.truncate(message));
     }
 
+    @Override
     public void storing(StoredSegment segment) {
         upkeep.trust(segment);
     }

@@ -1,5 +1,6 @@
 package dev.rekindle.repository.mirror;
 
+import dev.rekindle.repository.log.LogException;
 import java.util.stream.Collectors;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.bbolt.SnapshotCorruptException;
@@ -58,7 +59,20 @@ public final class DirectoryMirror {
             Map<ObjectKey, CopyResult> copied,
             Map<ObjectKey, IOException> failed,
             Optional<LogCopy.Result> log,
-            List<String> warnings) {}
+            List<String> warnings) {
+        /** Fails if a backup or a segment was left out. */
+        public void requireComplete() throws IOException {
+            List<LogCopy.Problem> problems = log.orElse(LogCopy.Result.NONE).problems();
+            if (!problems.isEmpty()) {
+                throw new LogException(
+                        LogException.Reason.DAMAGED,
+                        problems.size() + " of the segments could not be copied: " + problems.getFirst().message());
+            }
+            if (!failed.isEmpty()) {
+                throw failed.values().iterator().next();
+            }
+        }
+    }
 
     /** The target belongs to another etcd. */
     public static final class ForeignTargetException extends IOException {
