@@ -157,7 +157,7 @@ public record BackupKeys(ObjectKey object, ObjectKey manifest) {
 
     /** Returns the backup that a key marks as suspect, if any. */
     public static Optional<ObjectKey> markedBy(ObjectKey key) {
-        return key.name().matches(".*[^.].*" + Pattern.quote(SUSPECT))
+        return key.value().endsWith(SUSPECT) && key.name().matches(".*[^.].*" + Pattern.quote(SUSPECT))
                 ? Optional.of(new ObjectKey(key.value().substring(0, key.value().length() - SUSPECT.length())))
                 : Optional.empty();
     }

@@ -22,13 +22,15 @@ import dev.rekindle.repository.UnansweredUpload;
 import dev.rekindle.repository.encoding.ObjectEncoding;
 import dev.rekindle.repository.encoding.PrivateKeys;
 import dev.rekindle.repository.log.ChangeLog;
-import dev.rekindle.repository.log.LogIndex;
 import dev.rekindle.repository.log.RestorePoint;
+import dev.rekindle.repository.log.RestoreWindow;
 import dev.rekindle.repository.log.Segment;
 import dev.rekindle.repository.log.SegmentReader;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.replay.ReplayResult;
 import dev.rekindle.repository.replay.SnapshotBuilder;
+import dev.rekindle.repository.select.Repository;
+import dev.rekindle.repository.select.Selector;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import java.io.IOException;
@@ -42,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -160,9 +163,14 @@ final class RecordedEtcd implements ContinuousBackup.Listener, AutoCloseable {
     }
 
     ReplayResult build() throws IOException {
+        ChangeLog log = log();
+        var repository = new Repository(log.store(), log.directory(), log.verifier(), log.keys());
+        // The timeline is named, because some tests take etcd back to an earlier revision.
+        RestoreWindow.Range last = repository.index(log.directory()).window().last().orElseThrow();
+        var end = new RestorePoint.AtRevision(last.lastRevision(), Optional.of(last.timeline()));
         return SnapshotBuilder.build(
-                log(),
-                LogIndex.read(log()).resolve(new RestorePoint.AtEnd()),
+                log,
+                repository.resolve(new Selector.At(end), Set.of()).replay().orElseThrow(),
                 directory,
                 directory.resolve("built" + NAMES.incrementAndGet()));
     }

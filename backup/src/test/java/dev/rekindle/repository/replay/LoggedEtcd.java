@@ -20,7 +20,6 @@ import dev.rekindle.repository.encoding.PrivateKeys;
 import dev.rekindle.repository.encoding.Recipients;
 import dev.rekindle.repository.log.Change;
 import dev.rekindle.repository.log.ChangeLog;
-import dev.rekindle.repository.log.LogIndex;
 import dev.rekindle.repository.log.LoggedRevision;
 import dev.rekindle.repository.log.ReplayPlan;
 import dev.rekindle.repository.log.RestorePoint;
@@ -29,6 +28,8 @@ import dev.rekindle.repository.log.SegmentHeader;
 import dev.rekindle.repository.log.SegmentId;
 import dev.rekindle.repository.log.TimeMark;
 import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.select.Repository;
+import dev.rekindle.repository.select.Selector;
 import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.Revision;
 import dev.rekindle.snapshot.SnapshotFile;
@@ -51,6 +52,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -184,7 +186,10 @@ final class LoggedEtcd implements AutoCloseable {
     }
 
     ReplayPlan plan(long revision) throws IOException {
-        return LogIndex.read(log).resolve(new RestorePoint.AtRevision(revision, Optional.empty()));
+        return new Repository(log.store(), log.directory(), log.verifier(), log.keys())
+                .resolve(new Selector.At(new RestorePoint.AtRevision(revision, Optional.empty())), Set.of())
+                .replay()
+                .orElseThrow();
     }
 
     Path built() {

@@ -3,7 +3,6 @@ package dev.rekindle.repository.log;
 import dev.rekindle.repository.BackupKeys;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,7 +44,13 @@ public record SegmentId(String timeline, long sequence) implements Comparable<Se
 
     /** Returns the key relative to the log. */
     public String path() {
-        return String.format(Locale.ROOT, "%s/%07d/%010d.segment", timeline, sequence / PER_DIRECTORY, sequence);
+        return timeline + "/" + padded(sequence / PER_DIRECTORY, 7) + "/" + padded(sequence, 10) + ".segment";
+    }
+
+    /** A listing formats every segment's path, and {@code String.format} is slow. */
+    private static String padded(long number, int width) {
+        String digits = Long.toString(number);
+        return "0".repeat(Math.max(0, width - digits.length())) + digits;
     }
 
     private Instant timelineStart() {

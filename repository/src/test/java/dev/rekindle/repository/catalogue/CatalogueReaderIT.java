@@ -33,17 +33,19 @@ import dev.rekindle.repository.manifest.SignatureCheck.NotChecked;
 import dev.rekindle.repository.manifest.SignatureCheck.Signed;
 import dev.rekindle.repository.manifest.SignatureCheck.Unsigned;
 import dev.rekindle.repository.manifest.TestKey;
+import dev.rekindle.repository.select.Repository;
+import dev.rekindle.repository.select.Selector;
 import dev.rekindle.testing.Core;
 import java.io.IOException;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
@@ -338,7 +340,7 @@ class CatalogueReaderIT {
         assertThat(state(catalogue, denied.object()).explanation()).isEqualTo("could not be checked: no access");
         assertThat(catalogue.summary().unchecked()).isEqualTo(1);
         assertThat(catalogue.summary().incomplete()).isZero();
-        catalogue.requireNewerChecked(catalogue.newestVerified(), Instant.MAX);
+        assertThat(latest(store, Instant.MAX)).isEqualTo(TUESDAY);
         assertThat(catalogue.summary().verified()).isEqualTo(1);
     }
 
@@ -346,13 +348,13 @@ class CatalogueReaderIT {
     void refusesToSkipNewerBackupThatWasDenied() throws IOException {
         backups.put("", MONDAY);
         BackupKeys denied = backups.put("", TUESDAY);
-        var reader = new CatalogueReader(failingToRead(denied.manifest(), Kind.DENIED), Optional.empty());
-        Catalogue catalogue = reader.read(ObjectPrefix.ROOT);
+        var store = failingToRead(denied.manifest(), Kind.DENIED);
+        var reader = new CatalogueReader(store, Optional.empty());
 
-        assertThatThrownBy(() -> catalogue.requireNewerChecked(catalogue.newestVerified(), Instant.MAX))
+        assertThatThrownBy(() -> latest(store, Instant.MAX))
                 .isInstanceOfSatisfying(
                         ObjectStoreException.class, e -> assertThat(e.kind()).isEqualTo(Kind.DENIED));
-        catalogue.requireNewerChecked(catalogue.newestVerified(), TUESDAY);
+        assertThat(latest(store, TUESDAY)).isEqualTo(MONDAY);
         assertThatThrownBy(() -> reader.readOne(denied.object())).hasMessage("no access");
     }
 
@@ -362,9 +364,7 @@ class CatalogueReaderIT {
         Path later = store.path(backups.put("", TUESDAY).manifest());
         Files.writeString(later, Files.readString(later).replace("\"format\": 1", "\"format\": 3"));
 
-        Catalogue catalogue = read("");
-
-        assertThatThrownBy(() -> catalogue.requireNewerChecked(catalogue.newestVerified(), Instant.MAX))
+        assertThatThrownBy(() -> latest(store, Instant.MAX))
                 .hasMessageContaining("use a newer one");
     }
 
@@ -458,5 +458,11 @@ class CatalogueReaderIT {
                 .filter(entry -> entry.key().value().equals(key))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no entry " + key));
+    }
+
+    private static Instant latest(ObjectStore store, Instant before) throws IOException {
+        return new Repository(store, ObjectPrefix.ROOT, Optional.empty(), List.of())
+                .resolve(new Selector.Latest(before), Set.of())
+                .time();
     }
 }

@@ -31,10 +31,7 @@ class RestoredEtcdTest {
         "two clusters of which one was restored,    a10 b10 a20 b20 c1020 b30,         true",
     })
     void reportsAmbiguityOnlyIfNewestIsDoubtful(String name, String backups, boolean inDoubt) {
-        List<BackupSummary> newestFirst = newestFirst(backups);
-
-        assertThat(AlternatingClusters.ofNewest(newestFirst).isPresent()
-                        || RevisionRegression.find(newestFirst).isPresent())
+        assertThat(doubt(backups, false).isPresent())
                 .as(name)
                 .isEqualTo(inDoubt);
     }
@@ -43,19 +40,18 @@ class RestoredEtcdTest {
     @ParameterizedTest
     @CsvSource({"a10 b1010 b1020 a15 a16 a3, a16", "a10 a20 b12, a20", "a10 b1010 c1005 c1008 a1, c1008"})
     void reportsLastBackupBeforeRegressionInsteadOfHighest(String backups, String before) {
-        assertThat(RevisionRegression.find(newestFirst(backups))
-                        .map(RevisionRegression::before)
-                        .map(BackupSummary::name))
+        assertThat(doubt(backups, true).map(Doubt::other).map(Observation::name))
                 .isEqualTo(Optional.of(before));
     }
 
-    private static List<BackupSummary> newestFirst(String backups) {
-        var taken = new ArrayList<BackupSummary>();
+    private static Optional<Doubt> doubt(String backups, boolean oneEtcd) {
+        var taken = new ArrayList<Observation>();
         for (String backup : backups.trim().split(" +", -1)) {
             Instant began = BEGINNING.plus(Duration.ofHours(taken.size()));
-            taken.add(new BackupSummary(
-                    backup, backup.substring(0, 1), Long.parseLong(backup.substring(1)), began, began.plusSeconds(9)));
+            long revision = Long.parseLong(backup.substring(1));
+            taken.add(new Observation(
+                    backup, "", "1", backup.substring(0, 1), began, began.plusSeconds(9), revision, revision));
         }
-        return taken.reversed();
+        return new History(taken, List.of()).doubt(taken.getLast(), oneEtcd).filter(Doubt::needsChoice);
     }
 }

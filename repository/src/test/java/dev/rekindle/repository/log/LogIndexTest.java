@@ -21,12 +21,16 @@ import dev.rekindle.repository.retention.Decision;
 import dev.rekindle.repository.retention.DeletionConfirmation;
 import dev.rekindle.repository.retention.RetentionPlan;
 import dev.rekindle.repository.retention.RetentionPolicy;
+import dev.rekindle.repository.select.Chosen;
+import dev.rekindle.repository.select.Repository;
+import dev.rekindle.repository.select.Selector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,15 +55,15 @@ class LogIndexTest {
         written.timeline(0, 100, 10);
         ObjectKey first = written.backup(0, 100);
         ObjectKey second = written.backup(300, 130);
-        LogIndex index = written.index();
+        Repository repository = written.repository();
 
         for (int time = 0; time <= 600; time++) {
-            ReplayPlan plan = index.resolve(new RestorePoint.AtTime(at(time)));
+            Chosen plan = repository.resolve(new Selector.At(new RestorePoint.AtTime(at(time))), Set.of());
             assertThat(plan.revision()).isEqualTo(100 + time / 10);
-            assertThat(plan.base().key()).isEqualTo(time < 300 ? first : second);
+            assertThat(plan.backup().key()).isEqualTo(time < 300 ? first : second);
             assertThat(plan.highestRevision()).isEqualTo(160);
         }
-        assertThat(index.window().gaps()).isEmpty();
+        assertThat(written.index().window().gaps()).isEmpty();
     }
 
     @Test
@@ -69,7 +73,7 @@ class LogIndexTest {
         ObjectKey second = written.backup(300, 130);
         new SuspectMark(second, "a", "b").write(written.store);
 
-        assertThat(written.resolve(400).base().key()).isEqualTo(first);
+        assertThat(written.resolve(400).backup().key()).isEqualTo(first);
         assertThat(written.resolve(400).warnings()).containsExactly(SuspectMark.passedOver(second));
         assertThat(written.resolve(200).warnings()).isEmpty();
     }
@@ -106,19 +110,18 @@ class LogIndexTest {
         written.timeline(125, 103, 2);
         ObjectKey restored = written.backup(126, 103);
 
-        assertThat(written.resolve(100).base().key()).isEqualTo(old);
-        assertThat(written.resolve(200).base().key()).isEqualTo(restored);
-        assertThatThrownBy(() -> written.index().resolve(new RestorePoint.AtRevision(110, Optional.empty())))
+        assertThat(written.resolve(100).backup().key()).isEqualTo(old);
+        assertThat(written.resolve(200).backup().key()).isEqualTo(restored);
+        assertThatThrownBy(() -> written.resolve(new RestorePoint.AtRevision(110, Optional.empty())))
                 .hasMessageContaining("several timelines");
-        assertThat(written.index()
-                        .resolve(new RestorePoint.AtRevision(110, Optional.of("20260101T000000Z")))
-                        .base()
+        assertThat(written.resolve(new RestorePoint.AtRevision(110, Optional.of("20260101T000000Z")))
+                        .backup()
                         .key())
                 .isEqualTo(old);
-        assertThat(written.index().resolve(new RestorePoint.AtEnd()).warnings())
+        assertThat(written.resolve(new RestorePoint.AtEnd()).warnings())
                 .singleElement()
                 .asString()
-                .contains("went back from revision 112 to 103");
+                .contains("is at revision 103", "is at 112");
     }
 
     @Test
@@ -141,19 +144,22 @@ class LogIndexTest {
         assertThat(written.resolve(120).revision()).isEqualTo(112);
         assertThat(written.resolve(540).revision()).isEqualTo(154);
         assertThatThrownBy(() -> written.resolve(200)).hasMessageContaining("are missing");
-        assertThatThrownBy(() -> written.index().resolve(new RestorePoint.AtEnd()))
+        assertThatThrownBy(() -> written.resolve(new RestorePoint.AtEnd()))
                 .hasMessageContainingAll("unreadable", at(540).toString());
         assertThat(LogCheck.of(written.log).problems()).hasSize(2);
     }
 
     @Test
-    void refusesTheEndIfABackupIsNewer() throws IOException {
+    void takesANewerBackupForTheEndAndSaysSo() throws IOException {
         written.timeline(0, 100, 1);
         written.backup(0, 100);
         ObjectKey newer = written.backup(3600, 900);
 
-        assertThatThrownBy(() -> written.index().resolve(new RestorePoint.AtEnd()))
-                .hasMessageContaining(newer.name());
+        Chosen end = written.resolve(new RestorePoint.AtEnd());
+
+        assertThat(end.backup().key()).isEqualTo(newer);
+        assertThat(end.replay()).isEmpty();
+        assertThat(end.warnings()).singleElement().asString().contains(newer.name());
     }
 
     @Test
@@ -194,7 +200,7 @@ class LogIndexTest {
                 .apply(written.log);
 
         assertThat(written.log.list()).hasSize(7);
-        assertThat(written.resolve(190).base().key()).isEqualTo(base);
+        assertThat(written.resolve(190).backup().key()).isEqualTo(base);
         assertThat(written.index().window().gaps()).isEmpty();
         var policy = RetentionPolicy.EVERYTHING
                 .with(RetentionPolicy.Keep.last(1))
@@ -207,7 +213,7 @@ class LogIndexTest {
                                 entries,
                                 at(600),
                                 Optional.empty(),
-                                new DeletionConfirmation.TwoPasses(Candidates.NONE))
+                                new DeletionConfirmation.TwoPasses(Candidates.NONE), List.of())
                         .decisions())
                 .filteredOn(each -> each.decision() instanceof Decision.Keep)
                 .extracting(each -> each.entry().key())

@@ -9,6 +9,9 @@ import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.encoding.ObjectEncoding;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.manifest.ManifestJson;
+import dev.rekindle.repository.select.Chosen;
+import dev.rekindle.repository.select.Repository;
+import dev.rekindle.repository.select.Selector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.LongStream;
 
 /** A log in a directory, with made-up times: a segment spans a minute and has a revision every ten seconds. */
@@ -124,7 +128,15 @@ final class WrittenLog {
         return LogIndex.read(log);
     }
 
-    ReplayPlan resolve(long second) throws IOException {
-        return index().resolve(new RestorePoint.AtTime(at(second)));
+    Repository repository() {
+        return new Repository(store, ObjectPrefix.ROOT, Optional.empty(), List.of());
+    }
+
+    Chosen resolve(RestorePoint point) throws IOException {
+        return repository().resolve(new Selector.At(point), Set.of());
+    }
+
+    Chosen resolve(long second) throws IOException {
+        return resolve(new RestorePoint.AtTime(at(second)));
     }
 }

@@ -41,7 +41,7 @@ final class Entries {
                 new Manifest.StoredBytes("x.db", "1", OBJECT_BYTES, "0".repeat(64), Optional.empty()),
                 new Manifest.Content(
                         revision,
-                        1,
+                        revision,
                         OptionalLong.empty(),
                         OptionalLong.empty(),
                         Optional.empty(),
@@ -64,7 +64,7 @@ final class Entries {
 
     /** A verified backup. */
     static CatalogueEntry complete(String name, Instant time) {
-        return entry(name, new BackupState.Complete(MANIFEST), time, time);
+        return completeAt(1, name, time);
     }
 
     /** A verified backup of a cluster with that id. */

@@ -118,7 +118,7 @@ record RetentionScenario(
     }
 
     RetentionPlan plan() {
-        return RetentionPlan.of(policy, entries, now, skew, passes);
+        return RetentionPlan.of(policy, entries, now, skew, passes, List.of());
     }
 
     /** Plans other entries with the same policy, in a single pass without a deletion limit. */
@@ -126,6 +126,6 @@ record RetentionScenario(
         Guards guards = policy.guards();
         var boundless = policy.with(
                 new Guards(guards.minVerified(), guards.minAge(), guards.clockSkewLimit(), Integer.MAX_VALUE));
-        return RetentionPlan.of(boundless, remaining, now, skew, new DeletionConfirmation.SinglePass());
+        return RetentionPlan.of(boundless, remaining, now, skew, new DeletionConfirmation.SinglePass(), List.of());
     }
 }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,7 @@ class RoomPlanTest {
     void keepsLastBackupBeforeRegression() {
         var restored = List.of(backup(1, 2), backup(2, 1), backup(3, 900));
 
-        assertThat(ages(RetentionPlan.forRoom(YIELDING, restored, NOW, 1))).containsExactly(2);
+        assertThat(ages(RetentionPlan.forRoom(YIELDING, restored, NOW, 1, Optional.empty(), List.of(), Set.of()))).containsExactly(2);
     }
 
     @Test
@@ -93,7 +94,7 @@ class RoomPlanTest {
     }
 
     private static List<Integer> deleted(RetentionPolicy policy, long missing) {
-        return ages(RetentionPlan.forRoom(policy, BACKUPS, NOW, missing));
+        return ages(RetentionPlan.forRoom(policy, BACKUPS, NOW, missing, Optional.empty(), List.of(), Set.of()));
     }
 
     private static List<Integer> ages(RetentionPlan plan) {
