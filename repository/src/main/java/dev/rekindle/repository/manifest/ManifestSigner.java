@@ -17,11 +17,13 @@ public final class ManifestSigner {
     private static final String ALGORITHM = "Ed25519";
 
     private final PrivateKey key;
+    private final PublicKey publicKey;
     private final String keyId;
 
-    private ManifestSigner(PrivateKey key, String keyId) {
+    private ManifestSigner(PrivateKey key, PublicKey publicKey) {
         this.key = key;
-        this.keyId = keyId;
+        this.publicKey = publicKey;
+        this.keyId = Ed25519Pem.keyId(publicKey);
     }
 
     /**
@@ -32,7 +34,7 @@ public final class ManifestSigner {
         PrivateKey key = Ed25519Pem.privateKey(privateKeyPem);
         try {
             PublicKey belonging = publicKeyOf((EdECPrivateKey) key);
-            var signer = new ManifestSigner(key, Ed25519Pem.keyId(belonging));
+            var signer = new ManifestSigner(key, belonging);
             byte[] probe = {'p', 'r', 'o', 'b', 'e'};
             if (!ManifestVerifier.isValid(belonging, probe, signer.signatureOf(probe))) {
                 throw new ManifestException(privateKeyPem + " contains a key whose public key could not be derived");
@@ -46,6 +48,12 @@ public final class ManifestSigner {
     /** Returns the {@link ManifestSignature#keyId() ID} of the key. */
     public String keyId() {
         return keyId;
+    }
+
+    /** Returns the key that verifies its signatures. */
+    public String publicKeyPem() {
+        return "-----BEGIN PUBLIC KEY-----\n" + Base64.getEncoder().encodeToString(publicKey.getEncoded())
+                + "\n-----END PUBLIC KEY-----\n";
     }
 
     /** Signs the stored bytes of a manifest, which are those of {@link ManifestJson#write}. */

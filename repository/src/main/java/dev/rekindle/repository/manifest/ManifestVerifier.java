@@ -91,6 +91,11 @@ public final class ManifestVerifier {
                         + " signed it, or the signature is forged; do not trust it");
     }
 
+    /** Returns a verifier with the same keys that rejects what is unsigned. */
+    public ManifestVerifier required() {
+        return new ManifestVerifier(keys, Demand.REQUIRED);
+    }
+
     /** Checks a manifest and throws {@link ManifestException} for a bad signature. */
     public SignatureCheck require(byte[] manifest, Optional<byte[]> signature, String name) throws ManifestException {
         SignatureCheck check = check(manifest, signature, name);

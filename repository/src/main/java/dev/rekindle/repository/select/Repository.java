@@ -154,6 +154,10 @@ public final class Repository {
             try {
                 return reader.read(chosen);
             } catch (LogException e) {
+                if (selector instanceof Selector.Named) {
+                    throw new RefusalException(
+                            RefusalException.Kind.DAMAGED, e.damage().orElseThrow(() -> e).explanation(), List.of());
+                }
                 String damage = exclude(chosen.backup(), e);
                 try {
                     chosen = resolve(selector, rules);

@@ -36,6 +36,10 @@ final class Entries {
     private Entries() {}
 
     private static Manifest manifestOf(String cluster, long revision, Instant time) {
+        return manifestOf(cluster, "1", revision, time);
+    }
+
+    private static Manifest manifestOf(String cluster, String member, long revision, Instant time) {
         return new Manifest(
                 Manifest.FORMAT,
                 new Manifest.StoredBytes("x.db", "1", OBJECT_BYTES, "0".repeat(64), Optional.empty()),
@@ -56,7 +60,7 @@ final class Entries {
                         List.of(),
                         false,
                         0),
-                new Manifest.Source(cluster, "1", "m", "e", "3.6.0", 1, "agreed", List.of()),
+                new Manifest.Source(cluster, member, "m", "e", "3.6.0", 1, "agreed", List.of()),
                 Manifest.Subject.NONE,
                 new Manifest.Times(time, time, 0),
                 new Manifest.Tool("rekindle", "test"));
@@ -80,6 +84,11 @@ final class Entries {
     /** A verified backup at that revision. */
     static CatalogueEntry completeAt(long revision, String name, Instant time) {
         return entry(name, new BackupState.Complete(manifestOf("1", revision, time)), time, time);
+    }
+
+    /** A verified backup from that member at that revision. */
+    static CatalogueEntry ofMember(String member, long revision, String name, Instant time) {
+        return entry(name, new BackupState.Complete(manifestOf("1", member, revision, time)), time, time);
     }
 
     /** An entry with the parts that its state implies. */

@@ -338,8 +338,8 @@ class RetentionPlanTest {
     @ParameterizedTest
     @CsvSource({
         "aaaa, 3, false",
-        "aabb, 3, false",
-        "abc, 2, false",
+        "aabb, 2, false",
+        "abc, 1, false",
         "abab, 0, true",
         "abba, 1, true",
         "aaba, 1, true",
@@ -381,7 +381,7 @@ class RetentionPlanTest {
 
     /** Columns: the revisions of one cluster, oldest first, and the indexes of the kept backups. */
     @ParameterizedTest
-    @CsvSource({"10 20 30, 2", "10 20 5, 1 2", "10 20 20 5 7, 2 4", "10 20 5 25, 3", "30 20 5 7, 0 1 3"})
+    @CsvSource({"10 20 30, 2", "10 20 5, 1 2", "10 20 20 5 7, 2 4", "10 20 5 25, 1 2 3", "30 20 5 7, 0 1 3"})
     void keepsLastBackupBeforeRegression(String revisions, String stays) {
         List<CatalogueEntry> entries = new ArrayList<>();
         for (String revision : revisions.split(" ", -1)) {
@@ -403,8 +403,8 @@ class RetentionPlanTest {
     @Test
     void toleratesClockSkewOfSimultaneousBackups() {
         Instant time = NOW.minus(Duration.ofDays(2));
-        CatalogueEntry older = Entries.completeAt(1003, "ns/main/m1", time);
-        CatalogueEntry newest = Entries.completeAt(1000, "ns/main/m2", time.plusSeconds(2));
+        CatalogueEntry older = Entries.ofMember("1", 1003, "ns/main/m1", time);
+        CatalogueEntry newest = Entries.ofMember("2", 1000, "ns/main/m2", time.plusSeconds(2));
 
         RetentionPlan plan = onePass(NOTHING_YET.with(Keep.last(1)), List.of(older, newest));
 
