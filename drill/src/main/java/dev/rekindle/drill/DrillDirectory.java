@@ -11,10 +11,12 @@ import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.repository.BackupKeys;
-import dev.rekindle.source.BackupFinder;
+import dev.rekindle.repository.select.Selector;
 import dev.rekindle.source.Caller;
+import dev.rekindle.source.KeyFiles;
+import dev.rekindle.source.Place;
+import dev.rekindle.source.Source;
 import dev.rekindle.source.Stores;
-import dev.rekindle.source.TicketSource;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
@@ -29,7 +31,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
@@ -100,21 +102,15 @@ final class DrillDirectory implements AutoCloseable {
         return probe;
     }
 
-    /** Finds the newest backup, as {@code restore --latest} does. The caller closes it. */
-    BackupFinder.OpenBackup newest() throws CommandFailedException, IOException {
-        return BackupFinder.find(url.resolve(prefix.value()), Optional.empty(), caller);
+    /** Opens a backup or a directory by its key, as {@code restore} does. The caller closes it. */
+    Source source(String key) {
+        return new Source(Place.of(url.resolve(key), KeyFiles.NONE), caller);
     }
 
-    /** Finds a backup by key, as {@code restore --from} does. */
-    RestoreInput named(ObjectKey key) throws CommandFailedException, IOException {
-        return restoreInput(BackupFinder.find(url.resolve(key.value()), Optional.empty(), caller));
-    }
-
-    /** Creates the restore input for a backup and closes {@code found}. */
-    RestoreInput restoreInput(BackupFinder.OpenBackup found) throws CommandFailedException, IOException {
-        try (found) {
-            return new RestoreInput(
-                    TicketSource.of(found, url, Optional.empty(), caller), TicketSource.expectations(found.manifest()));
+    /** Finds the backup with a key, or the newest one in a directory. */
+    RestoreInput find(String key) throws CommandFailedException, IOException {
+        try (Source source = source(key)) {
+            return RestoreInput.of(source.select(Selector.LATEST, Set.of()));
         }
     }
 

@@ -9,14 +9,18 @@ import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.RestorePoint;
 import dev.rekindle.repository.log.TimeMark;
 import dev.rekindle.repository.replay.ReplayResult;
+import dev.rekindle.repository.select.Selector;
 import dev.rekindle.source.Caller;
 import dev.rekindle.source.KeyFiles;
+import dev.rekindle.source.Place;
 import dev.rekindle.source.Replay;
+import dev.rekindle.source.Source;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Steps that record an accident and restore to the second before it. */
 final class PointInTimeSteps implements Caller {
@@ -54,8 +58,11 @@ final class PointInTimeSteps implements Caller {
             Instant second = recorder.awaitSecond();
             etcd.deleteAll();
             TimeMark _ = recorder.awaitMark(Instant.now());
-            replay = Optional.of(
-                    Replay.ofLog(url, new KeyFiles(List.of(), List.of()), new RestorePoint.AtTime(second), this));
+            replay = Optional.of(file -> {
+                try (var source = new Source(Place.of(url, KeyFiles.NONE), this)) {
+                    return source.select(new Selector.At(new RestorePoint.AtTime(second)), Set.of()).build(file);
+                }
+            });
             return List.of(new Fact("the second before", second.toString()));
         }
     }

@@ -69,7 +69,7 @@ final class StoreDamageCases implements AutoCloseable {
         return new DamagedSnapshot(
                 "a manifest whose object is missing",
                 MANIFEST,
-                () -> drillDirectory.named(at.object()),
+                () -> drillDirectory.find(at.object().value()),
                 DamagedSnapshot.ExpectedFailure.INVALID_OR_MISSING);
     }
 
@@ -126,7 +126,7 @@ final class StoreDamageCases implements AutoCloseable {
                 "the object replaced after the lookup",
                 MANIFEST + " and a ticket",
                 () -> {
-                    RestoreInput found = drillDirectory.named(at.object());
+                    RestoreInput found = drillDirectory.find(at.object().value());
                     drillDirectory.store().delete(valid.key(), valid.version());
                     drillDirectory.put(at.object(), copy.path());
                     return found;
@@ -157,7 +157,7 @@ final class StoreDamageCases implements AutoCloseable {
 
     private DamagedSnapshot damage(String name, String checkedAgainst, Damaged at) {
         return new DamagedSnapshot(
-                name, checkedAgainst, () -> drillDirectory.named(at.object()), DamagedSnapshot.ExpectedFailure.INVALID);
+                name, checkedAgainst, () -> drillDirectory.find(at.object().value()), DamagedSnapshot.ExpectedFailure.INVALID);
     }
 
     private byte[] originalManifest() {

@@ -10,10 +10,11 @@ import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.log.ChangeLog;
-import dev.rekindle.source.BackupFinder;
+import dev.rekindle.repository.select.Selector;
 import dev.rekindle.source.Caller;
-import dev.rekindle.source.VerifiedDownload;
+import dev.rekindle.source.Source;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -21,6 +22,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executors;
 
 /** Like {@link LocalScenario}, but backs up to the user's store and restores directly from it. */
@@ -146,9 +148,10 @@ public final class StoreScenario implements DrillScenario {
     }
 
     private List<Fact> requireNewest(BackupResult saved) throws Exception {
-        try (BackupFinder.OpenBackup found = drillDirectory().newest()) {
+        try (Source source = drillDirectory().source(drillDirectory().prefix().value())) {
+            CatalogueEntry found = source.select(Selector.LATEST, Set.of()).chosen().orElseThrow().backup();
             StoredObject put = saved.object();
-            StoredObject listed = found.entry().object().orElseThrow();
+            StoredObject listed = found.object().orElseThrow();
             if (!put.key().name().equals(listed.key().name())
                     || !drillDirectory().store().stands(put)) {
                 throw new CheckFailedException(
@@ -156,7 +159,7 @@ public final class StoreScenario implements DrillScenario {
             }
             return List.of(
                     new Fact("key", listed.key().value()),
-                    new Fact("taken", found.entry().time().toString()));
+                    new Fact("taken", found.time().toString()));
         }
     }
 
@@ -217,7 +220,7 @@ public final class StoreScenario implements DrillScenario {
     }
 
     private RestoreInput newest() throws Exception {
-        return drillDirectory().restoreInput(drillDirectory().newest());
+        return drillDirectory().find(drillDirectory().prefix().value());
     }
 
     private Path copyOf(String name) {
@@ -242,6 +245,8 @@ public final class StoreScenario implements DrillScenario {
     }
 
     private void download(BackupResult backup, Path copy) throws Exception {
-        VerifiedDownload.download(drillDirectory().store(), backup.object(), backup.manifest(), Optional.empty(), copy);
+        try (Source source = drillDirectory().source(backup.object().key().value())) {
+            var _ = source.select(Selector.LATEST, Set.of()).build(copy);
+        }
     }
 }

@@ -14,6 +14,7 @@ import dev.rekindle.node.controlplane.Distribution;
 import dev.rekindle.node.controlplane.NodePrograms;
 import dev.rekindle.node.controlplane.StaticPod;
 import dev.rekindle.repository.manifest.ControlPlane;
+import dev.rekindle.repository.select.Chosen;
 import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.Row;
 import dev.rekindle.snapshot.SnapshotFile;
@@ -46,10 +47,7 @@ public final class UserSnapshotScenario implements DrillScenario, RestoredEtcdCh
     private Optional<SnapshotReport> report = Optional.empty();
     private Optional<TemporaryEtcd> running = Optional.empty();
 
-    /**
-     * @param snapshot closed with this scenario
-     * @param dir the working directory, with space for four copies; deleted on close
-     */
+    /** @param dir the working directory, with space for four copies; deleted on close */
     public UserSnapshotScenario(Path binary, UserSnapshot snapshot, Path dir, DrillOptions options, String toolVersion)
             throws IOException {
         this.snapshot = snapshot;
@@ -70,9 +68,7 @@ public final class UserSnapshotScenario implements DrillScenario, RestoredEtcdCh
 
     @Override
     public List<DrillStep> steps() {
-        List<DrillStep> steps = new ArrayList<>(snapshot.lookupSteps());
-        steps.add(new DrillStep(snapshot.scanClaim(), this::scan));
-        steps.add(new DrillStep(snapshot.restoreClaim(), this::restore));
+        List<DrillStep> steps = new ArrayList<>(snapshot.steps(this::scan, this::restore));
         // A key that differs says more than a hash that does, so the keys come first.
         int beforeHash = steps.size() + RestoredEtcdChecks.Check.HASH_KV.position();
         steps.addAll(RestoredEtcdChecks.steps(this, options.checks()));
@@ -92,8 +88,13 @@ public final class UserSnapshotScenario implements DrillScenario, RestoredEtcdCh
     }
 
     private List<Fact> scan() throws Exception {
-        snapshot.identity().forEach(fact -> measurements.identify(fact.name(), fact.value()));
-        SnapshotReport scanned = snapshot.scan();
+        SnapshotReport scanned;
+        try {
+            scanned = snapshot.scan();
+        } finally {
+            // A build that finds damage may have taken another base.
+            snapshot.identify(measurements);
+        }
         report = Optional.of(scanned);
         if (scanned.authEnabled() && options.login().isEmpty()) {
             throw new CheckFailedException("this snapshot has authentication enabled, so comparing its keys requires"
@@ -164,20 +165,15 @@ public final class UserSnapshotScenario implements DrillScenario, RestoredEtcdCh
         }
     }
 
-    private Optional<UserBackup> ofControlPlane() {
-        return snapshot instanceof UserBackup stored
-                        && stored.backup()
-                                .flatMap(found -> found.manifest().controlPlane())
-                                .isPresent()
-                ? Optional.of(stored)
-                : Optional.empty();
+    private Optional<Chosen> ofControlPlane() {
+        return snapshot.chosen().filter(chosen -> chosen.manifest().controlPlane().isPresent());
     }
 
     /** Returns why a control plane's backup is drilled without an API server. */
     public Optional<String> whyNoApiServer() {
-        return ofControlPlane().flatMap(UserBackup::backup).map(found -> {
+        return ofControlPlane().map(found -> {
             ControlPlane plane = found.manifest().controlPlane().orElseThrow();
-            if (!found.entry().hasFiles()) {
+            if (!found.backup().hasFiles()) {
                 return "the backup lacks the node's files";
             }
             if (Stream.of(Distribution.K3S, Distribution.RKE2)
@@ -194,7 +190,6 @@ public final class UserSnapshotScenario implements DrillScenario, RestoredEtcdCh
     }
 
     private List<Fact> startApiServer() throws Exception {
-        UserBackup backup = ofControlPlane().orElseThrow();
         Path program = options.apiServer().isPresent()
                 ? options.apiServer().get()
                 : new NodePrograms(options.node())
@@ -202,8 +197,8 @@ public final class UserSnapshotScenario implements DrillScenario, RestoredEtcdCh
                         .orElseThrow(() -> new IOException("the node's API server has stopped; try again"));
         return new ApiServerTrial(
                         program,
-                        backup.files(),
-                        backup.backup().orElseThrow().manifest().controlPlane().orElseThrow(),
+                        snapshot.files(),
+                        ofControlPlane().orElseThrow().manifest().controlPlane().orElseThrow(),
                         options.node(),
                         dir)
                 .run(etcd(), tls);
@@ -249,6 +244,11 @@ public final class UserSnapshotScenario implements DrillScenario, RestoredEtcdCh
         return measurements.identity();
     }
 
+    @Override
+    public List<String> warnings() {
+        return snapshot.warnings();
+    }
+
     private SnapshotReport scanned() {
         return report.orElseThrow();
     }
@@ -264,7 +264,6 @@ public final class UserSnapshotScenario implements DrillScenario, RestoredEtcdCh
     @Override
     public void close() {
         running.ifPresent(TemporaryEtcd::close);
-        snapshot.close();
         DrillFiles.delete(dir);
     }
 }

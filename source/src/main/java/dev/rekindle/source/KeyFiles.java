@@ -46,6 +46,13 @@ public final class KeyFiles {
         this(verifying, decrypting, Optional.empty());
     }
 
+    /** Wraps a verifier whose keys have no files, such as the public half of a signing key. */
+    public static KeyFiles trusting(Optional<ManifestVerifier> verifier) {
+        var keys = new KeyFiles(List.of(), List.of());
+        keys.verifier = verifier.orElse(null);
+        return keys;
+    }
+
     public List<Path> verifying() {
         return verifying;
     }

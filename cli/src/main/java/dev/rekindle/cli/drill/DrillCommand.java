@@ -1,11 +1,10 @@
 package dev.rekindle.cli.drill;
 
-import dev.rekindle.cli.failure.CommandHints;
+import static java.util.Objects.requireNonNull;
+
 import dev.rekindle.cli.snapshot.Pipes;
-import dev.rekindle.cli.store.DecryptKeyOptions;
-import dev.rekindle.cli.store.OtherToolOptions;
+import dev.rekindle.cli.store.NodeRootOption;
 import dev.rekindle.cli.store.StoreArgument;
-import dev.rekindle.cli.store.TrustOptions;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Format;
 import dev.rekindle.cli.terminal.Subcommand;
@@ -14,34 +13,37 @@ import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.common.text.UserInput;
 import dev.rekindle.drill.Drill;
 import dev.rekindle.drill.DrillCluster;
-import dev.rekindle.drill.DrillFiles;
 import dev.rekindle.drill.DrillOptions;
 import dev.rekindle.drill.DrillScenario;
 import dev.rekindle.drill.JunitReport;
 import dev.rekindle.drill.LocalScenario;
 import dev.rekindle.drill.StoreScenario;
-import dev.rekindle.drill.UserBackup;
 import dev.rekindle.drill.UserSnapshot;
-import dev.rekindle.drill.UserSnapshotFile;
 import dev.rekindle.drill.UserSnapshotScenario;
-import dev.rekindle.drill.check.DataCheck;
 import dev.rekindle.drill.check.DrillReport;
-import dev.rekindle.drill.check.DrillStepResult;
 import dev.rekindle.drill.check.HtmlReport;
 import dev.rekindle.etcd.Login;
 import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.request.Expectations;
-import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.SnapshotSource;
+import dev.rekindle.node.NodeHistory;
 import dev.rekindle.node.controlplane.NodePrograms;
+import dev.rekindle.node.controlplane.NodeRoot;
 import dev.rekindle.node.controlplane.StaticPod;
-import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.repository.manifest.ManifestJson;
+import dev.rekindle.repository.select.Selector;
 import dev.rekindle.snapshot.packed.UnpackedStream;
+import dev.rekindle.source.BuildDirectory;
 import dev.rekindle.source.Replay;
+import dev.rekindle.source.ScratchSpace;
+import dev.rekindle.source.SelectedSnapshot;
+import dev.rekindle.source.Source;
 import dev.rekindle.source.TicketSource;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
+import dev.rekindle.source.flags.OtherToolFlags;
+import dev.rekindle.source.flags.PlaceFlags;
+import dev.rekindle.source.flags.PointFlags;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,12 +51,16 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code rekindle drill}. */
 @Command(
@@ -66,7 +72,8 @@ import picocli.CommandLine.Option;
                     + " With --store, it backs up to your store and restores directly from there. It writes only to its own"
                     + " rekindle-drill-… directory and deletes exactly the objects it wrote, even if it fails or is"
                     + " interrupted. It needs delete permission there.",
-            "With --from, the drill restores your snapshot or backup to a temporary etcd and compares every key. It does not write to the store."
+            "With --from or --recovery-file, the drill restores your snapshot or backup to a temporary etcd and compares every key. It does not write to the store."
+                    + " In a directory it selects as restore does: the newest backup, or what --before, --at or --at-revision names."
                     + " On a control plane's backup it also starts an API server, which reads the Secrets and calls no webhook.",
             "In both modes it also checks that damaged and wrong snapshots are refused. Exits with 0 if every check passed,"
                     + " 20 if a check failed, 30 if the store is not suitable, and 10 if a problem with the machine, the"
@@ -114,22 +121,20 @@ public final class DrillCommand implements Subcommand {
                     "Back up to and restore from this store: s3://…, gs://… or file:///…. The drill deletes its objects afterwards.")
     private Optional<String> store = Optional.empty();
 
-    @Option(
-            names = "--from",
-            paramLabel = "SNAPSHOT|URL",
-            description =
-                    "Test this snapshot file or stored backup, without changing it. For a directory, test the backup that"
-                            + " restore --latest would use.")
-    private Optional<String> from = Optional.empty();
+    @Mixin
+    private final PlaceFlags place = new PlaceFlags();
 
     @Mixin
-    private final TrustOptions trust = new TrustOptions();
+    private final PointFlags point = new PointFlags();
 
     @Mixin
-    private final DecryptKeyOptions keyFiles = new DecryptKeyOptions();
+    private final OtherToolFlags others = new OtherToolFlags();
 
     @Mixin
-    private final OtherToolOptions others = new OtherToolOptions();
+    private final NodeRootOption node = new NodeRootOption();
+
+    @Spec
+    private @Nullable CommandSpec spec;
 
     @Option(
             names = "--user",
@@ -149,7 +154,7 @@ public final class DrillCommand implements Subcommand {
             names = "--dir",
             paramLabel = "DIR",
             description =
-                    "Working directory; the drill deletes its files afterwards (default: the system's temporary directory).")
+                    "Working directory; the drill deletes its files afterwards (default: the temporary directory, or /var/tmp if that is in memory).")
     private Optional<Path> work = Optional.empty();
 
     private final String version;
@@ -166,20 +171,19 @@ public final class DrillCommand implements Subcommand {
 
     @Override
     public void run(Console console) throws Exception {
-        validateOptions();
-
-        Path dir = Files.createTempDirectory(
-                work.orElse(Path.of(System.getProperty("java.io.tmpdir"))), "rekindle-drill-");
+        Selector selector = point.selector(console);
+        validateOptions(selector);
+        var options = new DrillOptions(
+                hasSource() ? login(console) : Optional.empty(),
+                expected.checks(hasSource(), "--from"),
+                apiServer.map(Path::toAbsolutePath),
+                node.root(console),
+                false);
+        ScratchSpace space = work.isPresent() ? new ScratchSpace(work.get(), console) : ScratchSpace.of(work, console);
         DrillReport report;
-        try (DrillScenario scenario = scenario(console, dir)) {
-            boolean textOutput = console.format() == Format.TEXT;
-            var printer = new ProgressPrinter(console.writer());
-            if (textOutput) {
-                printer.printHeader(scenario.subject());
-            }
-            Consumer<DrillStepResult> listener =
-                    textOutput ? printer::printStep : step -> console.note(step.verdict() + ": " + step.claim());
-            report = Drill.run(scenario, InstantSource.system(), listener);
+        try (BuildDirectory scratch = space.newDirectory()) {
+            // A scenario deletes its directory, which must not take the lock with it.
+            report = drill(selector, options, Files.createDirectory(scratch.path().resolve("drill")), console);
         }
         write(report);
         console.result(new DrillOutput(report, reportDir.map(path -> path.resolve("report.html"))));
@@ -189,94 +193,116 @@ public final class DrillCommand implements Subcommand {
         }
     }
 
-    private DrillScenario scenario(Console console, Path dir) throws Exception {
-        try {
-            return selectScenario(console, binary(console, dir), dir);
-        } catch (Exception e) {
-            DrillFiles.delete(dir);
-            throw e;
+    private DrillReport drill(Selector selector, DrillOptions options, Path dir, Console console) throws Exception {
+        Path binary = binary(console, dir);
+        if (!hasSource()) {
+            var workload = new DrillCluster.WorkloadSpec(keys, SEED);
+            return runAndClose(
+                    store.isPresent()
+                            ? new StoreScenario(StoreArgument.parse(store.get()), binary, dir, workload, version, console)
+                            : new LocalScenario(binary, dir, workload, version),
+                    console);
+        }
+        Optional<UserSnapshot> file = isSelecting(selector) ? Optional.empty() : pipeOrSavedFile(dir, console);
+        if (file.isPresent()) {
+            return runAndClose(new UserSnapshotScenario(binary, file.get(), dir, options, version), console);
+        }
+        try (var source = new Source(place.place("--store", Optional.empty()), console)) {
+            UserSnapshot snapshot = select(source, selector, options.node(), dir);
+            return runAndClose(new UserSnapshotScenario(binary, snapshot, dir, options, version), console);
         }
     }
 
-    private DrillScenario selectScenario(Console console, Path binary, Path dir) throws Exception {
-        List<DataCheck> checks = expected.checks(from.isPresent(), "--from");
-        if (from.isPresent()) {
-            return new UserSnapshotScenario(
-                    binary,
-                    userSnapshot(from.get(), dir, console),
-                    dir,
-                    new DrillOptions(
-                            login(console),
-                            checks,
-                            apiServer.map(Path::toAbsolutePath),
-                            DrillOptions.DEFAULTS.node(),
-                            false),
-                    version);
+    private static DrillReport runAndClose(DrillScenario scenario, Console console) throws InterruptedException {
+        try (scenario) {
+            if (console.format() != Format.TEXT) {
+                return Drill.run(scenario, InstantSource.system(), step -> console.note(step.verdict() + ": " + step.claim()));
+            }
+            var printer = new ProgressPrinter(console.writer());
+            printer.printHeader(scenario.subject());
+            return Drill.run(scenario, InstantSource.system(), printer::printStep);
         }
-        var workload = new DrillCluster.WorkloadSpec(keys, SEED);
-        return store.isPresent()
-                ? new StoreScenario(StoreArgument.parse(store.get()), binary, dir, workload, version, console)
-                : new LocalScenario(binary, dir, workload, version);
     }
 
-    private UserSnapshot userSnapshot(String name, Path dir, Console console) throws Exception {
-        Optional<Replay> replay = others.increments().replay(name, Optional.empty(), trust.given(), console);
-        if (replay.isPresent()) {
-            Path built = dir.resolve("copy.db");
-            return new UserSnapshotFile(
-                    "built from " + replay.get().build(built).summary(), built, Expectations.NONE);
+    /** A source reads no pipe, and no file of {@code snapshot save} that was renamed together with its manifest. */
+    private Optional<UserSnapshot> pipeOrSavedFile(Path dir, Console console) throws Exception {
+        Path file = place.from().filter(name -> !name.contains("://")).map(Path::of).orElse(null);
+        if (file == null) {
+            return Optional.empty();
         }
-        Optional<StoreUrl> storeUrl = storeUrl(name);
-        if (storeUrl.isPresent()) {
-            Optional<SnapshotSource> other = others.find(storeUrl.get(), trust, console);
-            return other.isPresent()
-                    ? UserSnapshotFile.fetched(storeUrl.get().toString(), other.get(), dir, Expectations.NONE)
-                    : new UserBackup(storeUrl.get(), trust.and(keyFiles), dir, console);
-        }
-        Path file = Path.of(name);
         if (Pipes.isInput(file)) {
             SnapshotSource pipe = Pipes.source(file, console);
-            return UserSnapshotFile.fetched(pipe.describe(), UnpackedSource.of(pipe), dir, Expectations.NONE);
+            return Optional.of(copied(pipe.describe(), UnpackedSource.of(pipe), dir));
         }
         Path manifest = file.resolveSibling(file.getFileName() + ".manifest.json");
-        Expectations recorded = Expectations.NONE;
-        if (Files.exists(manifest, LinkOption.NOFOLLOW_LINKS)) {
-            console.note("note: the snapshot must match " + manifest + ", which was found next to it");
-            recorded = TicketSource.expectations(ManifestJson.read(manifest));
+        if (!Files.exists(manifest, LinkOption.NOFOLLOW_LINKS) || !isPlain(file)) {
+            return Optional.empty();
         }
-        String title = String.valueOf(file.getFileName());
-        return isPacked(file)
-                ? UserSnapshotFile.fetched(title, UnpackedSource.of(new FileSource(file)), dir, recorded)
-                : new UserSnapshotFile(title, file, recorded);
+        console.note("note: the snapshot must match " + manifest + ", which was found next to it");
+        return Optional.of(UserSnapshot.ofFile(
+                String.valueOf(file.getFileName()), file, TicketSource.expectations(ManifestJson.read(manifest))));
     }
 
-    /** Returns the store for a URL or local directory, or empty for a file. */
-    private static Optional<StoreUrl> storeUrl(String name) throws CommandFailedException {
-        if (name.isBlank() || StoreUrl.isStoreUrl(name)) {
-            return Optional.of(StoreArgument.parse(name));
+    private UserSnapshot select(Source source, Selector selector, NodeRoot root, Path dir) throws Exception {
+        boolean ofOtherTool = Stream.of("--without-manifest", "--replay-increments")
+                .anyMatch(requireNonNull(spec).commandLine().getParseResult()::hasMatchedOption);
+        if (!ofOtherTool && (source.place().isDirectory() || source.place().isStored())) {
+            Callable<SelectedSnapshot> lookup = () -> {
+                source.repository().knowing(NodeHistory.read(root));
+                return source.select(selector, Set.of());
+            };
+            return UserSnapshot.ofBackup(source, selector, lookup, dir);
         }
-        return Optional.of(Path.of(name)).filter(Files::isDirectory).map(CommandHints::url);
+        // The steps depend on whether there is a manifest, so this selection cannot be one of them.
+        SelectedSnapshot selected = others.select(source, selector);
+        if (selected.chosen().isPresent()) {
+            return UserSnapshot.ofBackup(source, selector, () -> selected, dir);
+        }
+        Optional<SnapshotSource> stream = selected.stream();
+        if (stream.isEmpty()) {
+            Path built = dir.resolve("copy.db");
+            return UserSnapshot.ofFile("built from " + selected.build(built).summary(), built, Expectations.NONE);
+        }
+        Optional<Path> file = source.place().file();
+        String name = file.map(Path::getFileName).map(Path::toString).orElseGet(selected::describe);
+        return file.isPresent() && isPlain(file.get())
+                ? UserSnapshot.ofFile(name, file.get(), Expectations.NONE)
+                : copied(name, stream.get(), dir);
     }
 
-    private static boolean isPacked(Path file) throws IOException {
-        return Files.isRegularFile(file) && !UnpackedStream.isPlain(file);
+    private static UserSnapshot copied(String name, SnapshotSource source, Path dir) throws Exception {
+        Path copy = dir.resolve("copy.db");
+        Replay.download(source, copy);
+        return UserSnapshot.ofFile(name, copy, Expectations.NONE);
     }
 
-    private void validateOptions() throws CommandFailedException {
+    private static boolean isPlain(Path file) throws IOException {
+        return Files.isRegularFile(file) && UnpackedStream.isPlain(file);
+    }
+
+    private boolean hasSource() {
+        return place.from().isPresent() || place.keys().recoveryFile().isPresent();
+    }
+
+    /** Returns whether a key or a point is given. */
+    private boolean isSelecting(Selector selector) {
+        return !place.keys().asTyped().isEmpty() || !selector.equals(Selector.LATEST);
+    }
+
+    private void validateOptions(Selector selector) throws CommandFailedException {
         if (keys < MIN_KEYS) {
             throw ErrorReport.usage("--keys " + keys + " is too few for a drill", "use at least " + MIN_KEYS)
                     .asException();
         }
-        if (store.isPresent() && from.isPresent()) {
+        if (store.isPresent() && hasSource()) {
             throw ErrorReport.usage(
-                            "--store and --from are mutually exclusive",
+                            "--store and " + (place.from().isPresent() ? "--from" : "--recovery-file") + " are mutually exclusive",
                             "use --store to test with a temporary etcd, or --from to test an existing backup")
                     .asException();
         }
-        boolean fromStore = from.isPresent() && storeUrl(from.get()).isPresent();
-        if (!fromStore && (trust.given() || keyFiles.given())) {
+        if (!hasSource() && isSelecting(selector)) {
             throw ErrorReport.usage(
-                            "--verify-key and --decrypt-key only apply to a backup in a store",
+                            "--verify-key, --decrypt-key, --before, --at and --at-revision only apply to a backup in a store",
                             "pass its URL with --from, such as s3://bucket/path/")
                     .asException();
         }
@@ -310,7 +336,7 @@ public final class DrillCommand implements Subcommand {
                 .map(entry -> Path.of(entry, "etcd"))
                 .filter(Files::isExecutable)
                 .findFirst();
-        return (found.isPresent() ? found : new NodePrograms(DrillOptions.DEFAULTS.node()).copy(StaticPod.ETCD, dir))
+        return (found.isPresent() ? found : new NodePrograms(node.root(console)).copy(StaticPod.ETCD, dir))
                 .orElseThrow(() -> ErrorReport.usage("no etcd on the PATH", "pass its directory with --etcd")
                         .asException());
     }

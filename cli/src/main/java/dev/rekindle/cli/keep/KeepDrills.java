@@ -9,25 +9,28 @@ import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.drill.Drill;
 import dev.rekindle.drill.DrillFiles;
 import dev.rekindle.drill.DrillOptions;
-import dev.rekindle.drill.UserBackup;
+import dev.rekindle.drill.UserSnapshot;
 import dev.rekindle.drill.UserSnapshotScenario;
 import dev.rekindle.drill.check.DrillReport;
 import dev.rekindle.drill.check.DrillStepResult;
 import dev.rekindle.drill.check.DrillVerdict;
 import dev.rekindle.drill.check.StoredReports;
+import dev.rekindle.node.NodeHistory;
 import dev.rekindle.node.controlplane.ControlPlaneNode;
 import dev.rekindle.node.controlplane.DurableFiles;
 import dev.rekindle.node.controlplane.NodePrograms;
 import dev.rekindle.node.controlplane.NodeRoot;
 import dev.rekindle.node.controlplane.StaticPod;
-import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
-import dev.rekindle.repository.catalogue.CatalogueReader;
 import dev.rekindle.repository.catalogue.SuspectMark;
-import dev.rekindle.source.BackupFinder;
+import dev.rekindle.repository.select.Chosen;
+import dev.rekindle.repository.select.Selector;
 import dev.rekindle.source.KeyFiles;
-import dev.rekindle.source.Stores;
+import dev.rekindle.source.Place;
+import dev.rekindle.source.SelectedSnapshot;
+import dev.rekindle.source.Source;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReports;
 import dev.rekindle.timetable.Timetable;
@@ -39,6 +42,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Drills the newest backup of a directory as the flags or the agent ask. It has its own thread, so no backup waits for it. */
 final class KeepDrills implements AutoCloseable {
@@ -107,13 +113,20 @@ final class KeepDrills implements AutoCloseable {
                         ? files.plan().drills().or(() -> flags)
                         : flags)
                 .filter(plan -> isDue(plan, now));
-        Optional<CatalogueEntry> newest = wanted.isPresent() ? newest() : Optional.empty();
-        if (newest.isPresent()) {
+        if (wanted.isEmpty() || !Files.isDirectory(files.directory())) {
+            return;
+        }
+        try (var source = new Source(Place.of(task.url(), KeyFiles.trusting(task.verifier())).asDirectory(), console)) {
+            if (source.repository().catalogue().entries().stream().noneMatch(CatalogueEntry::verified)) {
+                return;
+            }
             files.write(drills.started(now));
             drills = drills.started(now);
             KeptDrills.Run run;
             try {
-                run = drill(wanted.orElseThrow(), newest.get(), now);
+                run = drill(wanted.orElseThrow(), source, now);
+            } catch (CommandFailedException e) {
+                run = KeptDrills.Run.failed(now, clock.instant(), e.error().reason(), KeepLog.describe(e.error()));
             } catch (IOException | RuntimeException e) {
                 run = KeptDrills.Run.failed(now, clock.instant(), "DiskFailed", KeepLog.describe(ErrorReports.of(e)));
             } finally {
@@ -134,18 +147,6 @@ final class KeepDrills implements AutoCloseable {
                 .orElse(true);
     }
 
-    private Optional<CatalogueEntry> newest() throws IOException, CommandFailedException {
-        if (!Files.isDirectory(files.directory())) {
-            return Optional.empty();
-        }
-        try (ObjectStore store = Stores.openDirectory(task.url(), console)) {
-            return new CatalogueReader(store, Optional.empty())
-                    .read(ObjectPrefix.ROOT).entries().stream()
-                            .filter(CatalogueEntry::verified)
-                            .findFirst();
-        }
-    }
-
     private void end(KeptDrills.Run run) throws IOException {
         DrillFiles.delete(work);
         drills = drills.ended(run);
@@ -156,9 +157,15 @@ final class KeepDrills implements AutoCloseable {
         }
     }
 
-    private KeptDrills.Run drill(KeepPlan.Drills plan, CatalogueEntry newest, Instant start)
+    private KeptDrills.Run drill(KeepPlan.Drills plan, Source source, Instant start)
             throws IOException, InterruptedException, CommandFailedException {
-        if (newest.key().name().endsWith(".enc")) {
+        NodeRoot node = task.job().node().orElse(null) instanceof ControlPlaneNode own
+                ? own.root()
+                : DrillOptions.DEFAULTS.node();
+        source.repository().knowing(NodeHistory.read(node));
+        SelectedSnapshot selected = source.advising("rekindle drill").select(Selector.LATEST, Set.of());
+        Chosen newest = selected.chosen().orElseThrow();
+        if (newest.manifest().encoding().flatMap(encoding -> encoding.encryption()).isPresent()) {
             return KeptDrills.Run.failed(
                     start,
                     start,
@@ -166,7 +173,7 @@ final class KeepDrills implements AutoCloseable {
                     "keep has no key for its encrypted backups; run rekindle drill --decrypt-key where the key is");
         }
         // Two copies, and the next backup.
-        long bytes = 3 * newest.state().readManifest().orElseThrow().plain().size() + FIXED_BYTES;
+        long bytes = 3 * newest.manifest().plain().size() + FIXED_BYTES;
         long missing =
                 FreeSpaceCheck.of(files.directory(), task.freeSpace().minimum()).missing(bytes);
         if (missing > 0) {
@@ -177,9 +184,6 @@ final class KeepDrills implements AutoCloseable {
                     "a drill would leave too little room for etcd and the next backup; free " + ByteSize.of(missing)
                             + " in " + files.directory());
         }
-        NodeRoot node = task.job().node().orElse(null) instanceof ControlPlaneNode own
-                ? own.root()
-                : DrillOptions.DEFAULTS.node();
         Optional<Path> etcd = new NodePrograms(node).copy(StaticPod.ETCD, DurableFiles.privateDirectory(work));
         if (etcd.isEmpty()) {
             return KeptDrills.Run.failed(
@@ -188,47 +192,38 @@ final class KeepDrills implements AutoCloseable {
                     "EtcdNotFound",
                     "this node has no program etcd in a static pod of containerd; install etcd in /usr/local/bin");
         }
-        var backup = new UserBackup(task.url(), new KeyFiles(List.of(), List.of(), Optional.empty()), work, console);
+        var backup = UserSnapshot.ofBackup(source, Selector.LATEST, () -> selected, work);
         var options = new DrillOptions(task.job().connection().login(), plan.checks(), Optional.empty(), node, true);
         try (var scenario = new UserSnapshotScenario(etcd.get(), backup, work, options, "")) {
             DrillReport report = Drill.run(scenario, clock, _ -> {});
-            Optional<BackupFinder.OpenBackup> found = backup.backup();
+            ObjectKey key = newest.backup().key();
             Optional<String> failure = report.steps().stream()
                     .filter(step -> step.verdict() == DrillVerdict.FAILED)
                     .findFirst()
                     .map(DrillStepResult::message);
-            boolean isSuspect = failure.isPresent() && found.isPresent() && markIfSuspect(found.get());
+            boolean isSuspect = failure.isPresent() && markIfSuspect(source.store(), newest.backup());
             String reason = report.exitCode() == ExitCode.SNAPSHOT ? "CheckFailed" : "BootFailed";
+            String message = failure.orElseGet(() -> "restored " + key
+                    + scenario.whyNoApiServer().map(why -> "; no API server was started: " + why).orElse(""));
+            ObjectKey page = StoredReports.store(source.store(), task.backupOptions().signer(), key, "keep", report);
             return new KeptDrills.Run(
                     start,
                     clock.instant(),
                     failure.map(_ -> isSuspect ? "DigestMismatch" : reason),
-                    failure.orElseGet(() -> "restored " + found.orElseThrow().key()
-                            + scenario.whyNoApiServer()
-                                    .map(why -> "; no API server was started: " + why)
-                                    .orElse("")),
-                    found.map(one -> new KeptDrills.Backup(
-                            one.key().value(),
-                            one.manifest().snapshot().revision(),
-                            one.manifest().time().started())),
+                    Stream.of(List.of(message), newest.warnings(), newest.newerChanges().stream().toList())
+                            .flatMap(List::stream)
+                            .collect(Collectors.joining("; ")),
+                    Optional.of(new KeptDrills.Backup(key.value(), newest.manifest().snapshot().revision(), newest.time())),
                     report.steps(),
                     scenario.recoveryTime(),
-                    found.isEmpty()
-                            ? Optional.empty()
-                            : Optional.of(StoredReports.store(
-                                            found.get().store(),
-                                            task.backupOptions().signer(),
-                                            found.get().key(),
-                                            "keep",
-                                            report)
-                                    .value()));
+                    Optional.of(page.value()));
         }
     }
 
-    private static boolean markIfSuspect(BackupFinder.OpenBackup backup) throws IOException {
-        Optional<SuspectMark> mark = SuspectMark.check(backup.store(), backup.entry());
+    private static boolean markIfSuspect(ObjectStore store, CatalogueEntry backup) throws IOException {
+        Optional<SuspectMark> mark = SuspectMark.check(store, backup);
         if (mark.isPresent()) {
-            mark.get().write(backup.store());
+            mark.get().write(store);
         }
         return mark.isPresent();
     }

@@ -10,7 +10,7 @@ import dev.rekindle.drill.DrillScenario;
 import dev.rekindle.drill.DrillSnapshots;
 import dev.rekindle.drill.LocalScenario;
 import dev.rekindle.drill.TemporaryEtcd;
-import dev.rekindle.drill.UserSnapshotFile;
+import dev.rekindle.drill.UserSnapshot;
 import dev.rekindle.drill.UserSnapshotScenario;
 import dev.rekindle.drill.Workload;
 import dev.rekindle.drill.check.DrillReport;
@@ -138,7 +138,7 @@ class DrillIT {
         Path etcd = EtcdVersion.V3_6.binaries().etcd();
         try (DrillScenario scenario = new UserSnapshotScenario(
                 etcd,
-                new UserSnapshotFile("mine.db", snapshot, Expectations.NONE),
+                UserSnapshot.ofFile("mine.db", snapshot, Expectations.NONE),
                 work,
                 DrillOptions.DEFAULTS,
                 "test")) {

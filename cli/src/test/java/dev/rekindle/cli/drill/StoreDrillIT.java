@@ -48,7 +48,7 @@ class StoreDrillIT {
                         report.path("headlines").path("objects put and removed").asText()))
                 .isGreaterThan(20);
         assertThat(store.contents().all()).isEqualTo(before);
-        assertThat(temp).isDirectoryNotContaining("glob:**/rekindle-drill-*");
+        assertThat(temp).isDirectoryNotContaining("glob:**/rekindle-*");
     }
 
     @Test
@@ -207,11 +207,16 @@ class StoreDrillIT {
     }
 
     @Test
-    void rejectsInvalidOptions() {
+    void rejectsInvalidOptions() throws IOException {
         assertThat(drill("--store", "file:///tmp/", "--from", "b.db").exit()).isEqualTo(40);
         assertThat(drill("--store", "backups").err()).contains("expected a store URL");
         assertThat(drill("--decrypt-key", "k").err()).contains("only apply to a backup in a store");
-        assertThat(drill("--from", "b.db", "--verify-key", "k").exit()).isEqualTo(40);
+        Path verifyKey = temp.resolve("signing.pub");
+        CommandLineRun.of("key", "generate", "--signing", "--private", temp.resolve("signing"), "--public", verifyKey).orFail();
+        CommandLineRun unsigned =
+                drill("--from", Files.createFile(temp.resolve("b.db")), "--verify-key", verifyKey);
+        assertThat(unsigned.exit()).isEqualTo(40);
+        assertThat(unsigned.err()).contains("no signature");
     }
 
     /** Returns the name of the object. */
