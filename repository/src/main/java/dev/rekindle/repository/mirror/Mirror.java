@@ -63,9 +63,9 @@ public final class Mirror {
     /** Reads the records that go with the copies of a directory's backups. Only a valid signature earns a new one. */
     public static StoredHistory trustedHistory(ObjectStore store, ObjectPrefix directory, CopySignature signature)
             throws IOException {
-        Optional<ManifestVerifier> verifier = signature.checkedBy();
-        if (signature.signedBy().isPresent()
-                && verifier.filter(keys -> !keys.check(new byte[0], Optional.empty(), "").permits()).isEmpty()) {
+        boolean signs = signature.signedBy().isPresent();
+        Optional<ManifestVerifier> verifier = signature.checkedBy().map(keys -> signs ? keys.required() : keys);
+        if (signs && verifier.isEmpty()) {
             return StoredHistory.NONE;
         }
         try {
