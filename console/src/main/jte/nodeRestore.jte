@@ -10,7 +10,7 @@
     @for(var choice : page.choices())
       <section>
         <h2>On ${choice.node()}</h2>
-        <p>Back to ${Display.time(choice.backup().time())}, ${Display.relative(choice.backup().time())}.</p>
+        <p>It has a backup from ${Display.time(choice.backup().time())}, ${Display.relative(choice.backup().time())}.</p>
         @template.part.command("on-" + choice.node(), choice.command(), choice.node())
       </section>
     @else

@@ -30,7 +30,7 @@
         <div class="option">
           @template.part.choice("source", "time", page.source(), "The newest backup before a time")
           <div class="fields">
-            <label><span>Time in UTC</span><input type="datetime-local" step="1" name="before" value="${form.field("before")}"><small>Empty for now, which is ${Display.time(java.time.Instant.now())}.</small></label>
+            <label><span>Time, in UTC unless you add a zone</span><input type="text" name="before" value="${form.field("before")}"><small>Empty for now, which is ${Display.time(java.time.Instant.now())}.</small></label>
           </div>
         </div>
         <div class="option">

@@ -9,6 +9,8 @@ import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.restore.UndoReport;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.Slow;
@@ -21,6 +23,7 @@ import dev.rekindle.testing.store.StoreServer;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,6 +47,8 @@ class UndoIT {
     private Installation installation;
     private RunningController controller;
     private RestoringStatefulSet set;
+    private S3Bucket bucket;
+    private String store;
 
     @BeforeEach
     void backUp(KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
@@ -51,7 +56,9 @@ class UndoIT {
         controller = RunningController.start(installation.controller(), Installation.SYSTEM);
         set = RestoringStatefulSet.of(installation, volume);
         set.etcd().api().put("key", "value");
-        new Workflows(installation).backUp("only", "{statefulSet: {name: etcd}}", installation.store(bucket));
+        this.bucket = bucket;
+        store = installation.store(bucket);
+        takeBackup("only");
         set.etcd().api().put(KEY, "old");
     }
 
@@ -137,6 +144,55 @@ class UndoIT {
                             .phase())
                     .isEqualTo(RestorePhase.COMPLETED);
         }
+    }
+
+    @Test
+    void historyOutlivesItsResources() {
+        restore("back");
+        takeBackup("undone");
+        takeBackup("undone-too");
+        assertThat(records()).singleElement().asString().contains("RESTORED", "/etcd/only-");
+        patch("back", "undo", true);
+        await("back", "rolled back", status -> status.phase() == RestorePhase.ROLLED_BACK);
+        takeBackup("after");
+        installation.delete(EtcdRestore.class, "back");
+
+        for (String where : List.of("", ", destination: {name: " + store + "}")) {
+            String name = "dry-" + where.length();
+            installation.restore(name, """
+                    source: {latest: {cluster: etcd%s}}
+                    target: {statefulSet: {name: etcd}}
+                    existingData: Archive
+                    dryRun: true
+                    """.formatted(where));
+            EtcdRestoreStatus dry = await(name, "ended", status -> status != null && status.completionTime() != null);
+            assertThat(dry.object()).as(dry.message()).asString().contains("/after-");
+        }
+
+        installation.admin().resource("""
+                apiVersion: rekindle.dev/v1alpha1
+                kind: EtcdBackup
+                metadata: {name: accepted, annotations: {rekindle.dev/accept: 'true'}}
+                spec: {source: {statefulSet: {name: etcd}}, destination: {name: %s}}
+                """.formatted(store)).inNamespace(installation.namespace()).create();
+        new Workflows(installation).awaitBackup("accepted");
+        List<String> published = records();
+        assertThat(published).hasSize(3).anyMatch(record -> record.contains("ACCEPTED"));
+        takeBackup("later");
+        assertThat(records()).isEqualTo(published);
+    }
+
+    private void takeBackup(String name) {
+        new Workflows(installation).backUp(name, "{statefulSet: {name: etcd}}", store);
+    }
+
+    private List<String> records() {
+        ObjectPrefix history = BackupKeys.historyOf(new ObjectPrefix("production/" + installation.namespace() + "/etcd/"));
+        var requests = bucket.server().requests();
+        return requests.keys(bucket.name()).stream()
+                .filter(key -> key.startsWith(history.value()))
+                .map(key -> new String(requests.get(bucket.name(), key), StandardCharsets.UTF_8))
+                .toList();
     }
 
     private EtcdRestoreStatus deleteArchives(String name) {

@@ -19,9 +19,7 @@ import dev.rekindle.kubectl.operation.RestoreRequest;
 import dev.rekindle.kubectl.operation.StoppedClients;
 import dev.rekindle.kubectl.operation.TypedPoint;
 import java.time.Instant;
-import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -93,19 +91,11 @@ record RestoreDraft(Request form, BackupDefaults defaults) {
                         store.map(DestinationReference::new).orElse(null),
                         // Without a limit, a backup of the damaged etcd could become the newest after the dry run.
                         form.optionalField("before")
-                                .map(RestoreDraft::time)
+                                .map(text -> TypedPoint.parseTime(text, ZoneOffset.UTC, ""))
                                 .filter(Instant.now()::isAfter)
                                 .orElseGet(() -> Instant.now().truncatedTo(ChronoUnit.SECONDS)),
                         null),
                 null);
-    }
-
-    private static Instant time(String text) {
-        try {
-            return LocalDateTime.parse(text).toInstant(ZoneOffset.UTC);
-        } catch (DateTimeParseException _) {
-            throw invalid("type the time in UTC, like 2026-11-27T03:00");
-        }
     }
 
     private RestoreTarget newCluster(EtcdRef target, EtcdAccess access) {

@@ -48,7 +48,8 @@ public record RestoreForm(
                                     TypedPoint.parse(at, ZoneOffset.UTC, "").flags()))
                             .orElseGet(() -> NodeRestoreCommands.of(
                                     BackupHistory.readOptional(visit, etcd),
-                                    visit.request().optionalField("backup"))),
+                                    visit.request().optionalField("backup"),
+                                    Optional.empty())),
                     Duration.ZERO);
         }
         String chosen = visit.request().field("backup");
@@ -90,8 +91,9 @@ public record RestoreForm(
         return visit.may(target.permission("restore-existing")) || visit.may(target.permission("restore"));
     }
 
+    /** Unless the user has picked a backup, the controller chooses: the newest may be of an emptied etcd. */
     public String source() {
-        return form.optionalField("source").orElse(backups.isEmpty() ? "time" : "backup");
+        return form.optionalField("source").orElse(backups.isEmpty() || form.optionalField("backup").isEmpty() ? "time" : "backup");
     }
 
     public String target() {

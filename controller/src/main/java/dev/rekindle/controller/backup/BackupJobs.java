@@ -124,7 +124,7 @@ final class BackupJobs {
     }
 
     private WorkerJob job(EtcdBackup live, int attempt) {
-        return new WorkerJob("backup", live, attempt, install);
+        return new WorkerJob("backup", live.getMetadata(), attempt, install);
     }
 
     private Duration createWithinLimit(EtcdBackup live, WorkerJob desired) throws ProblemException {

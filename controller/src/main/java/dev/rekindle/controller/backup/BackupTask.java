@@ -14,6 +14,7 @@ import dev.rekindle.controller.etcd.EtcdSources;
 import dev.rekindle.controller.etcd.EtcdSources.ResolvedEtcd;
 import dev.rekindle.controller.etcd.EtcdSources.SourceProblems;
 import dev.rekindle.controller.kube.PrivateFiles;
+import dev.rekindle.controller.lineage.KnownRestores;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import dev.rekindle.controller.status.Problems.ApiRejection;
@@ -24,7 +25,9 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.StoredHistory;
 import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.repository.manifest.Manifest;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -209,7 +212,14 @@ final class BackupTask extends AttemptTask {
             } catch (EtcdException e) {
                 throw SourceProblems.of(backup.getSpec().source(), e);
             }
-            return artifacts.readBack(keys.object());
+            VerifiedBackup verified = artifacts.readBack(keys.object());
+            Optional<HistoryRecord> accepted =
+                    KnownRestores.accepted(services.transitions(backup).completed(verified, progress.timings()));
+            if (accepted.isPresent()) {
+                StoredHistory.publish(
+                        destination.store(), BackupKeys.directoryOf(keys.object()), accepted.get(), destination.signer());
+            }
+            return verified;
         }
     }
 
@@ -321,6 +331,7 @@ final class BackupTask extends AttemptTask {
                 .withComparison(comparison)
                 .withDiscovery(etcd.discovery())
                 .withEncoding(encoding)
+                .withHistory(services.history(backup))
                 .withSpool(
                         services.settings().spoolDirectory().map(directory -> new Spool(directory, Spool.USUAL_FLOOR)));
         var subject = new Manifest.Subject(

@@ -13,7 +13,7 @@ import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems.ApiRejection;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
-import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * @param role {@code backup} or {@code restore}
  * @param attempt counted from 1
  */
-public record WorkerJob(String role, HasMetadata subject, int attempt, Install install) {
+public record WorkerJob(String role, ObjectMeta subject, int attempt, Install install) {
     /** Jobs run in the install namespace, so the quota of the subject's namespace does not limit them. */
     public static final int MAX_PER_NAMESPACE = 8;
 
@@ -57,7 +57,7 @@ public record WorkerJob(String role, HasMetadata subject, int attempt, Install i
 
     /** Derives the name from subject and attempt, so that no Job is created twice. */
     String name() {
-        return role + "-" + subject.getMetadata().getUid().substring(0, UID_DIGITS) + "-" + attempt;
+        return role + "-" + subject.getUid().substring(0, UID_DIGITS) + "-" + attempt;
     }
 
     /** Names the Job in a message. */
@@ -70,7 +70,7 @@ public record WorkerJob(String role, HasMetadata subject, int attempt, Install i
                 "app.kubernetes.io/name",
                 APP,
                 "rekindle.dev/" + role + "-uid",
-                subject.getMetadata().getUid());
+                subject.getUid());
     }
 
     /**
@@ -84,11 +84,11 @@ public record WorkerJob(String role, HasMetadata subject, int attempt, Install i
                 .withName(name())
                 .withNamespace(install.namespace())
                 .withLabels(labels())
-                .addToLabels(NAMESPACE_LABEL, subject.getMetadata().getNamespace())
+                .addToLabels(NAMESPACE_LABEL, subject.getNamespace())
                 .addToAnnotations(
                         "rekindle.dev/" + role,
-                        subject.getMetadata().getNamespace() + "/"
-                                + subject.getMetadata().getName())
+                        subject.getNamespace() + "/"
+                                + subject.getName())
                 .endMetadata()
                 .withNewSpec()
                 .withBackoffLimit(0)
@@ -173,7 +173,7 @@ public record WorkerJob(String role, HasMetadata subject, int attempt, Install i
                                 .jobs()
                                 .inNamespace(install.namespace())
                                 .withLabel(
-                                        NAMESPACE_LABEL, subject.getMetadata().getNamespace()))
+                                        NAMESPACE_LABEL, subject.getNamespace()))
                         .filter(job -> !hasCondition(job, "Complete") && !hasCondition(job, "Failed"))
                         .count()
                 < MAX_PER_NAMESPACE;

@@ -7,7 +7,7 @@ import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.drill.DrillReason;
 import dev.rekindle.api.drill.EtcdRestoreDrill;
 import dev.rekindle.api.drill.EtcdRestoreDrillStatus.Pinned;
-import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.api.restore.ExistingData;
 import dev.rekindle.common.names.EtcdContainers;
 import dev.rekindle.common.ticket.TicketFile;
 import dev.rekindle.controller.etcd.EtcdContainer;
@@ -18,10 +18,10 @@ import dev.rekindle.controller.kube.PodStartProblem;
 import dev.rekindle.controller.kube.RestrictedPod;
 import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
 import dev.rekindle.controller.restore.injection.TicketSecret;
-import dev.rekindle.controller.restore.replay.DrillRestore;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
 import dev.rekindle.controller.restore.source.EtcdPassword;
 import dev.rekindle.controller.restore.source.SnapshotSources;
+import dev.rekindle.controller.restore.source.SourceRequest;
 import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.controller.restore.trial.TrialMessages;
 import dev.rekindle.controller.restore.trial.TrialPod;
@@ -64,17 +64,17 @@ record DrillPods(
         }
     }
 
-    PodResource resource(EtcdRestore run) {
+    PodResource resource(SourceRequest run) {
         return client.pods()
-                .inNamespace(run.getMetadata().getNamespace())
-                .withName(run.getMetadata().getName());
+                .inNamespace(run.namespace())
+                .withName(run.name());
     }
 
     Pod build(EtcdRestoreDrill drill) throws BlockedException, ProblemException {
         Pinned pinned = requireNonNull(drill.getStatus().pinned());
         return new DrillPod(
                         drill,
-                        DrillRestore.of(drill).getMetadata().getName(),
+                        SourceRequest.of(drill).name(),
                         pinned.token(),
                         requireNonNull(pinned.snapshot()).size(),
                         members(drill),
@@ -153,16 +153,20 @@ record DrillPods(
 
     /** Creates or renews the Secret. */
     void ensureTicket(EtcdRestoreDrill drill, Pod pod) throws ProblemException {
-        new TicketSecret(client, (run, life) -> sources.ticket(run, life).with(files(drill, run, image(pod))), clock)
-                .ensure(DrillRestore.of(drill), drill);
+        SourceRequest run = SourceRequest.of(drill);
+        TicketSecret.ensure(
+                client,
+                run,
+                clock.instant(),
+                life -> sources.ticket(run, 0, ExistingData.REFUSE, life).with(files(drill, run, image(pod))));
     }
 
-    private Map<String, String> files(EtcdRestoreDrill drill, EtcdRestore run, String image) {
-        SnapshotReport snapshot = requireNonNull(run.getStatus().snapshot());
+    private Map<String, String> files(EtcdRestoreDrill drill, SourceRequest run, String image) {
+        SnapshotReport snapshot = requireNonNull(run.snapshot());
         // A renewal keeps the password, which the restored data may have already.
         CheckProcess.Request request = Optional.ofNullable(client.secrets()
-                        .inNamespace(run.getMetadata().getNamespace())
-                        .withName(TicketSecret.nameOf(run))
+                        .inNamespace(run.namespace())
+                        .withName(TicketSecret.nameOf(run.name()))
                         .get())
                 .map(secret -> secret.getData().get(TicketFile.DRILL))
                 .map(data -> CheckProcess.Request.parse(
@@ -181,21 +185,21 @@ record DrillPods(
             files.put(
                     TicketFile.LOGIN_HASH.fileName(),
                     EtcdPassword.hash(
-                            request.password(), requireNonNull(run.getStatus().token())));
+                            request.password(), requireNonNull(run.token())));
         }
         return files;
     }
 
     /** Deletes both, and returns whether the pod is gone. */
     boolean delete(EtcdRestoreDrill drill) {
-        EtcdRestore run = DrillRestore.of(drill);
+        SourceRequest run = SourceRequest.of(drill);
         Pod pod = resource(run).get();
         boolean exists = pod != null
-                && InjectedPod.hasToken(pod, requireNonNull(run.getStatus().token()));
+                && InjectedPod.hasToken(pod, requireNonNull(run.token()));
         if (exists) {
             resource(run).delete();
         }
-        new TicketSecret(client, sources::ticket, clock).remove(run, drill);
+        TicketSecret.remove(client, run);
         return !exists || resource(run).get() == null;
     }
 }

@@ -11,7 +11,6 @@ import dev.rekindle.api.drill.DrillRun.Step;
 import dev.rekindle.api.drill.EtcdRestoreDrill;
 import dev.rekindle.api.drill.EtcdRestoreDrillStatus;
 import dev.rekindle.api.drill.EtcdRestoreDrillStatus.Pinned;
-import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoreSource;
 import dev.rekindle.api.schema.DurationText;
@@ -23,18 +22,17 @@ import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.StatusWriter;
 import dev.rekindle.controller.kube.UnknownEnumValues;
 import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
-import dev.rekindle.controller.restore.replay.DrillRestore;
 import dev.rekindle.controller.restore.replay.ReplayJobs;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.restore.source.SnapshotSources;
+import dev.rekindle.controller.restore.source.SourceRequest;
 import dev.rekindle.controller.restore.state.DrillRunBuilder;
 import dev.rekindle.controller.restore.state.InjectedPod;
-import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import dev.rekindle.controller.status.RecordedTime;
 import dev.rekindle.controller.status.StatusText;
-import dev.rekindle.repository.log.LogException;
+import dev.rekindle.repository.select.RefusalException;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -42,6 +40,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +52,10 @@ import org.slf4j.LoggerFactory;
 final class DrillRunner {
     private static final Logger LOG = LoggerFactory.getLogger(DrillRunner.class);
     private static final String LOOKUP = "the backup is found";
+    private static final String WARNING = "warning";
+
+    /** A run has at most 32 steps, and 16 of them may be the user's checks. */
+    private static final int MAX_WARNINGS = 5;
 
     /** A lost node or store holds up other drills for this long. */
     private static final Duration CLEANUP_TIMEOUT = Duration.ofMinutes(5);
@@ -87,15 +90,15 @@ final class DrillRunner {
         try {
             requireEnabled(drill.getMetadata().getNamespace());
             AdmissionPolicies.requireDrillAccessChecked(client);
-            EtcdRestore restore = DrillRestore.of(DrillStatuses.copy(drill, status.build()));
+            SourceRequest request = SourceRequest.of(DrillStatuses.copy(drill, status.build()));
             UnknownEnumValues.requireKnownSpec(drill);
-            ChosenSnapshot chosen = sources.choose(restore, Optional.empty());
+            ChosenSnapshot chosen = sources.find(request, Optional.empty());
             status.cluster(chosen.origin()
                             .flatMap(ChosenSnapshot.SnapshotOrigin::cluster)
                             .filter(name -> name.matches("[a-z0-9][-.a-z0-9]{0,252}"))
                             .orElse(null))
                     .pinned(new Pinned(
-                            restore.getMetadata().getUid(),
+                            request.uid(),
                             chosen.object(),
                             chosen.snapshot(),
                             chosen.replay().orElse(null)));
@@ -107,14 +110,7 @@ final class DrillRunner {
                                     0,
                                     Math.ceilDiv(Duration.between(taken, start).toMillis(), 1000)))
                             .orElse(null))
-                    .steps(List.of(new Step(
-                            LOOKUP,
-                            DrillResult.PASSED,
-                            Math.max(0, Duration.between(start, clock.instant()).toMillis()),
-                            chosen.warnings().stream()
-                                    .filter(warning -> warning.contains("suspect"))
-                                    .findFirst()
-                                    .orElse(null))));
+                    .steps(lookupSteps(Duration.between(start, clock.instant()), chosen.warnings()));
             return status.active(run.build()).build();
         } catch (BlockedException e) {
             return statuses.with(Condition.STALLED, e.reason, String.valueOf(e.getMessage()))
@@ -125,7 +121,7 @@ final class DrillRunner {
             // Damage that changes the size or version shows before any pod. The run becomes active so that its bytes
             // are checked.
             Optional<SnapshotSources.Location> changed = problem.reason() == Reason.OBJECT_CHANGED
-                    ? sources.locate(DrillRestore.of(DrillStatuses.copy(drill, status.build())))
+                    ? sources.locate(SourceRequest.of(DrillStatuses.copy(drill, status.build())))
                     : Optional.empty();
             changed.ifPresent(backup -> run.destination(backup.destination()).backup(backup.key()));
             return changed.isPresent()
@@ -133,6 +129,21 @@ final class DrillRunner {
                             .build()
                     : notStarted(statuses, run.build(), problem);
         }
+    }
+
+    /** A step's message is short, so each further warning gets a step of its own. */
+    private static List<Step> lookupSteps(Duration took, List<String> warnings) {
+        List<String> texts = warnings.stream()
+                .map(warning -> StatusText.truncate(warning, StatusText.MAX_WORD_LENGTH))
+                .toList();
+        var steps = new ArrayList<Step>();
+        steps.add(new Step(LOOKUP, DrillResult.PASSED, Math.max(0, took.toMillis()), texts.isEmpty() ? null : texts.getFirst()));
+        texts.stream().limit(MAX_WARNINGS).skip(1).forEach(text -> steps.add(new Step(WARNING, DrillResult.PASSED, 0L, text)));
+        if (texts.size() > MAX_WARNINGS) {
+            String rest = (texts.size() - MAX_WARNINGS) + " more, which the dry run of a restore shows";
+            steps.add(new Step(WARNING, DrillResult.PASSED, 0L, rest));
+        }
+        return steps;
     }
 
     private void requireEnabled(String namespace) throws ProblemException {
@@ -186,8 +197,8 @@ final class DrillRunner {
                 && drill.getStatus().lastSuccess() == null
                 && (problem.reason() == Reason.BACKUP_NOT_FOUND
                         || problem.reason() == Reason.EMPTY_KEYSPACE
-                        || (problem.getCause() instanceof LogException log
-                                && log.reason() == LogException.Reason.NOT_RESTORABLE));
+                        || (problem.getCause() instanceof RefusalException refusal
+                                && refusal.kind() == RefusalException.Kind.NOT_RECORDED));
     }
 
     /** Does the next piece of the active run. The result is stored before the pod that shows it is deleted. */
@@ -236,15 +247,14 @@ final class DrillRunner {
 
     private DrillRun follow(EtcdRestoreDrill drill, DrillRun run, Instant now)
             throws ProblemException, BlockedException {
-        EtcdRestore restore = DrillRestore.of(drill);
-        if (ReplayJobs.isBuilding(restore)) {
-            RestoreStatusDraft draft = RestoreStatusDraft.of(restore, clock);
-            jobs.follow(restore, draft);
-            return draft.phase() == RestorePhase.FAILED
-                    ? PodOutcome.failed(run, draft.reason(), draft.message(), now)
-                    : PodOutcome.inProgress(run, draft.message());
+        SourceRequest request = SourceRequest.of(drill);
+        if (request.isBuilding()) {
+            ReplayJobs.JobState job = jobs.follow(request);
+            return job.phase() == RestorePhase.FAILED
+                    ? PodOutcome.failed(run, job.reason(), job.message(), now)
+                    : PodOutcome.inProgress(run, job.message());
         }
-        Pod pod = pods.resource(restore).get();
+        Pod pod = pods.resource(request).get();
         if (pod == null) {
             Pod wanted = pods.build(drill);
             pods.ensureTicket(drill, wanted);
@@ -252,7 +262,7 @@ final class DrillRunner {
             return PodOutcome.inProgress(run, "pod " + wanted.getMetadata().getName() + " is starting");
         }
         DrillRun observed =
-                new PodOutcome(pod, requireNonNull(restore.getStatus().snapshot()), run, now).observe();
+                new PodOutcome(pod, requireNonNull(request.snapshot()), run, now).observe();
         if (observed.result() == null && !InjectedPod.isDone(pod)) {
             pods.ensureTicket(drill, pod);
         }
@@ -260,14 +270,14 @@ final class DrillRunner {
     }
 
     private void finish(EtcdRestoreDrill drill, DrillRun run) {
-        EtcdRestore restore = DrillRestore.of(drill);
+        SourceRequest request = SourceRequest.of(drill);
         var deletions = new LinkedHashMap<String, Callable<Boolean>>();
-        deletions.put("pod " + restore.getMetadata().getName() + " or its Secret", () -> pods.delete(drill));
-        if (ReplayJobs.needsCleanup(restore)) {
+        deletions.put("pod " + request.name() + " or its Secret", () -> pods.delete(drill));
+        if (request.needsCleanup()) {
             deletions.put(
-                    "the built snapshot in restores/" + restore.getMetadata().getUid() + "/ of the change log", () -> {
-                        boolean ended = jobs.deleteJob(restore);
-                        jobs.deleteSnapshots(restore);
+                    "the built snapshot in restores/" + request.uid() + "/ of the change log", () -> {
+                        boolean ended = jobs.deleteJob(request);
+                        jobs.deleteSnapshots(request);
                         return ended;
                     });
         }

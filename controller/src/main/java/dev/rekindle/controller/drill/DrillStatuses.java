@@ -10,10 +10,10 @@ import dev.rekindle.api.drill.DrillRun;
 import dev.rekindle.api.drill.EtcdRestoreDrill;
 import dev.rekindle.api.drill.EtcdRestoreDrillStatus;
 import dev.rekindle.api.drill.EtcdRestoreDrillStatus.PastRun;
-import dev.rekindle.controller.restore.replay.DrillRestore;
 import dev.rekindle.controller.restore.state.EtcdRestoreDrillStatusBuilder;
 import dev.rekindle.controller.status.Conditions;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.status.StatusText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -77,7 +77,7 @@ record DrillStatuses(EtcdRestoreDrill drill, Instant now) {
     /** Takes a {@link Reason}, a {@link dev.rekindle.api.drill.DrillReason} or the code of either. */
     EtcdRestoreDrillStatusBuilder with(String condition, Object reason, String message) {
         long generation = drill.getMetadata().getGeneration();
-        String text = DrillRestore.message(message);
+        String text = StatusText.truncate(message);
         return EtcdRestoreDrillStatusBuilder.builder(of(drill))
                 .observedGeneration(generation)
                 .message(text)

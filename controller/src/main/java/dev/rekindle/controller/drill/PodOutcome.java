@@ -10,7 +10,6 @@ import dev.rekindle.api.drill.DrillRun;
 import dev.rekindle.api.drill.DrillRun.Step;
 import dev.rekindle.common.ticket.OutputLine.NumberField;
 import dev.rekindle.controller.kube.PodStartProblem;
-import dev.rekindle.controller.restore.replay.DrillRestore;
 import dev.rekindle.controller.restore.state.DrillRunBuilder;
 import dev.rekindle.controller.restore.state.InjectedPod;
 import dev.rekindle.controller.restore.steps.MemberVerifier.ExpectedData;
@@ -18,6 +17,7 @@ import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification.H
 import dev.rekindle.controller.restore.trial.TrialPod;
 import dev.rekindle.controller.restore.trial.TrialState;
 import dev.rekindle.controller.restore.trial.TrialStep.TrialTimeouts;
+import dev.rekindle.controller.status.StatusText;
 import dev.rekindle.drill.check.HashKvComparison;
 import dev.rekindle.drill.check.RestoredEtcdChecks.Check;
 import dev.rekindle.snapshot.HashKv;
@@ -264,7 +264,7 @@ record PodOutcome(Pod pod, SnapshotReport snapshot, DrillRun run, Instant now) {
 
     static DrillRun inProgress(DrillRun run, String activity) {
         return DrillRunBuilder.builder(run)
-                .message(DrillRestore.message(activity))
+                .message(StatusText.truncate(activity))
                 .build();
     }
 
@@ -281,7 +281,7 @@ record PodOutcome(Pod pod, SnapshotReport snapshot, DrillRun run, Instant now) {
         return DrillRunBuilder.builder(run)
                 .result(DrillResult.FAILED)
                 .reason(reason.toString())
-                .message(DrillRestore.message(message))
+                .message(StatusText.truncate(message))
                 .completionTime(now.truncatedTo(ChronoUnit.SECONDS))
                 .build();
     }

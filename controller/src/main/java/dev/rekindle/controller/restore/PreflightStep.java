@@ -15,6 +15,7 @@ import dev.rekindle.controller.kube.UnknownEnumValues;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
 import dev.rekindle.controller.restore.replay.ReplayJobs;
 import dev.rekindle.controller.restore.source.ControlPlaneRefusal;
+import dev.rekindle.controller.restore.source.SourceRequest;
 import dev.rekindle.controller.restore.state.PreflightReportBuilder;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft.AftermathReports;
@@ -74,8 +75,8 @@ final class PreflightStep {
                     RestorePhase.FAILED,
                     Reason.DEADLINE_EXCEEDED,
                     "nothing was touched within " + restore.getSpec().timeout() + "; last status: " + draft.message());
-        } else if (ReplayJobs.isBuilding(restore)) {
-            jobs.follow(restore, draft);
+        } else if (SourceRequest.of(restore).isBuilding()) {
+            jobs.follow(SourceRequest.of(restore)).applyTo(draft);
         } else {
             runPreflight(restore, draft);
         }
@@ -84,7 +85,7 @@ final class PreflightStep {
         if (Boolean.TRUE.equals(status.terminal())) {
             return Optional.empty();
         }
-        if (ReplayJobs.isBuilding(written)) {
+        if (SourceRequest.of(written).isBuilding()) {
             return Optional.of(JOB_INTERVAL);
         }
         return Optional.of(status.token() == null ? RETRY_INTERVAL : Duration.ZERO);

@@ -5,6 +5,7 @@ import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.controller.kube.NamespaceLimit;
 import dev.rekindle.controller.restore.machine.RestoreStateMachine;
 import dev.rekindle.controller.restore.replay.ReplayJobs;
+import dev.rekindle.controller.restore.source.SourceRequest;
 import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.controller.restore.target.Targets;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -127,7 +128,8 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore> {
     }
 
     private Optional<Duration> cleanUpReplay(EtcdRestore restore) {
-        return ReplayJobs.needsCleanup(restore) ? live(restore).flatMap(jobs::cleanUp) : Optional.empty();
+        return restore.getStatus() != null && restore.getStatus().replay() != null && SourceRequest.of(restore).needsCleanup()
+                ? live(restore).flatMap(jobs::cleanUp) : Optional.empty();
     }
 
     private static boolean isTerminating(KubernetesClient client, String namespace) {

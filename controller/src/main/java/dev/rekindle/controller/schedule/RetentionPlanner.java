@@ -6,6 +6,7 @@ import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.Retention;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
+import dev.rekindle.controller.etcd.EtcdSources;
 import dev.rekindle.controller.lineage.KnownRestores;
 import dev.rekindle.controller.schedule.RetentionDecisions.BackupsInUse;
 import dev.rekindle.controller.schedule.RetentionDecisions.CopyRetentionGuard;
@@ -15,10 +16,10 @@ import dev.rekindle.controller.status.Problems;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.repository.catalogue.Catalogue;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.catalogue.CatalogueReader;
 import dev.rekindle.repository.history.HistoryRecord;
-import dev.rekindle.repository.history.RestoredClusters;
 import dev.rekindle.repository.retention.Candidates;
 import dev.rekindle.repository.retention.CopiedBackups;
 import dev.rekindle.repository.retention.DeletionConfirmation;
@@ -29,6 +30,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -55,13 +57,10 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
         Set<String> removable = same.map(pass -> pass.deletable(own)).orElse(Set.of());
         Instant planned = same.map(pass -> pass.report().plannedTime()).orElse(Instant.EPOCH);
         List<ScheduledBackup> completed = own.completed();
-        RestoredClusters known = KnownRestores.in(client, schedule.getMetadata().getNamespace());
-        List<HistoryRecord> restored = Stream.concat(
-                        known.rolledBack().stream().map(id -> HistoryRecord.undone(clock.instant(), id)),
-                        known.inService().stream()
-                                .map(id -> new HistoryRecord(
-                                        HistoryRecord.Kind.RESTORED, Instant.EPOCH, id, 0, true, Optional.empty())))
-                .toList();
+        List<HistoryRecord> known = KnownRestores.in(
+                client,
+                schedule.getMetadata().getNamespace(),
+                EtcdSources.name(schedule.getSpec().template().source()));
         var claims = new RetentionDecisions.KeepReasons(
                 BackupsInUse.of(client, schedule.getMetadata().getNamespace()),
                 CopyRetentionGuard.of(
@@ -78,7 +77,8 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
                     ? missingBytes
                     : 0;
             try {
-                plans.put(destination, planned(schedule, destination, group.getValue(), (store, entries) -> {
+                plans.put(destination, planned(schedule, destination, group.getValue(), (store, entries, stored) -> {
+                    List<HistoryRecord> records = Stream.concat(stored.stream(), known.stream()).toList();
                     var candidates = new Candidates(planned, marks(group.getValue(), entries, removable));
                     Optional<Duration> skew = storeClockSkew(destination);
                     Instant now = clock.instant();
@@ -92,7 +92,7 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
                                             now,
                                             missingHere,
                                             skew,
-                                            restored,
+                                            records,
                                             claims.keys(group.getValue()))
                                     : RetentionPlan.of(
                                             policy,
@@ -100,7 +100,7 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
                                             now,
                                             skew,
                                             new DeletionConfirmation.TwoPasses(candidates),
-                                            restored));
+                                            records));
                 }));
             } catch (ProblemException | IOException e) {
                 if (destination.equals(completed.getFirst().destination())) {
@@ -130,7 +130,8 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
     /** Plans retention for a store's entries, keyed by EtcdBackup UID. */
     @FunctionalInterface
     private interface Planner {
-        RetentionPlan plan(ObjectStore store, Map<String, CatalogueEntry> entries) throws IOException;
+        RetentionPlan plan(ObjectStore store, Map<String, CatalogueEntry> entries, List<HistoryRecord> stored)
+                throws IOException;
     }
 
     private RetentionDecisions.DestinationPlan.Planned planned(
@@ -139,8 +140,9 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
         try (OpenDestination open =
                         destinations.open(destination, schedule.getMetadata().getNamespace());
                 var _ = destinations.acquirePermit(open)) {
-            Map<String, CatalogueEntry> entries = readEntries(open, backups);
-            RetentionPlan plan = planner.plan(open.store(), entries);
+            var records = new ArrayList<HistoryRecord>();
+            Map<String, CatalogueEntry> entries = readEntries(open, backups, records);
+            RetentionPlan plan = planner.plan(open.store(), entries, records);
             Map<ObjectKey, CatalogueEntry> seen = plan.decisions().stream()
                     .map(RetentionPlan.PlannedEntry::entry)
                     .collect(Collectors.toMap(CatalogueEntry::key, Function.identity(), (first, _) -> first));
@@ -160,9 +162,10 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
 
     /**
      * Finds backups in their store by the EtcdBackup UID in each manifest. Omits backups that are not stored at the
-     * key in their status, and ignores all other objects.
+     * key in their status, and ignores all other objects. Adds the history records beside them.
      */
-    private static Map<String, CatalogueEntry> readEntries(OpenDestination destination, List<ScheduledBackup> backups)
+    private static Map<String, CatalogueEntry> readEntries(
+            OpenDestination destination, List<ScheduledBackup> backups, List<HistoryRecord> records)
             throws IOException {
         var reader = new CatalogueReader(destination.store(), destination.verifier());
         var wanted = new HashMap<String, ScheduledBackup>();
@@ -173,7 +176,9 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
         }
         var found = new HashMap<String, CatalogueEntry>();
         for (String directory : directories) {
-            for (CatalogueEntry entry : reader.read(new ObjectPrefix(directory)).entries()) {
+            Catalogue catalogue = reader.read(new ObjectPrefix(directory));
+            records.addAll(catalogue.history().recordsOf(catalogue.prefix()));
+            for (CatalogueEntry entry : catalogue.entries()) {
                 uid(entry).filter(uid -> matchesStatus(entry, wanted.get(uid))).ifPresent(uid -> found.put(uid, entry));
             }
         }

@@ -12,6 +12,9 @@ public final class StatusText {
     /** The maximum message length in the CRDs. */
     public static final int MAX_LENGTH = 4096;
 
+    /** The maximum length of a short field, such as the message of a drill's step. */
+    public static final int MAX_WORD_LENGTH = 253;
+
     private static final String CUT = " … (cut)";
 
     private StatusText() {}

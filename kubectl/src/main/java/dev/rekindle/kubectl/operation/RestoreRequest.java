@@ -58,9 +58,9 @@ public record RestoreRequest(
      */
     public RestoreRequest pinnedTo(EtcdRestore dryRun, NamespaceClient namespace) {
         PointInTime point = source.pointInTime();
-        if (point != null && point.time() == null) {
+        ReplayReport shown = dryRun.getStatus().replay();
+        if (point != null && point.time() == null && shown != null) {
             // The end of a change log moves too.
-            ReplayReport shown = requireNonNull(dryRun.getStatus().replay());
             return withSource(new RestoreSource(
                     null,
                     null,
@@ -74,7 +74,11 @@ public record RestoreRequest(
                             shown.revision(),
                             shown.timeline())));
         }
-        RestoreSource.Latest latest = source.latest();
+        // Without changes to apply, the end is the latest backup.
+        RestoreSource.Latest latest = point != null && point.time() == null && point.revision() == null
+                ? new RestoreSource.Latest(
+                        point.schedule(), point.cluster(), point.destination(), null, point.namespace())
+                : source.latest();
         if (latest == null) {
             return this;
         }

@@ -19,9 +19,13 @@ public record TypedPoint(
 
     /** Parses a time or {@code end}. The caller shows which zone it assumes. */
     public static TypedPoint parse(String text, ZoneId zone, String help) {
+        return new TypedPoint(text.equals("end") ? null : parseTime(text, zone, help), null, null);
+    }
+
+    /** Parses a time. The caller shows which zone it assumes. */
+    public static Instant parseTime(String text, ZoneId zone, String help) {
         try {
-            return new TypedPoint(
-                    text.equals("end") ? null : TimeParser.parse(text, ZonedDateTime.now(zone)), null, null);
+            return TimeParser.parse(text, ZonedDateTime.now(zone));
         } catch (IllegalArgumentException e) {
             throw PluginException.usage(String.valueOf(e.getMessage()), help);
         }

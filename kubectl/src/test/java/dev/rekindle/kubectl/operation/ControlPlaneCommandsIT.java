@@ -184,9 +184,12 @@ class ControlPlaneCommandsIT {
                 40,
                 "on m1",
                 "on m2",
-                command + "backup-2.db",
+                "node restore --latest",
                 "--join",
                 "--recovery-file");
+        assertThat(fixture.admin("restore --into control-plane --before 2099-01-01T00:00Z").err())
+                .contains("node restore --latest --before 2099-01-01T00:00:00Z")
+                .doesNotContain(command);
         CommandResult named = fixture.admin("restore control-plane-m1-1 --into sts/etcd --replace");
         assertFails(named, 40, "cannot be restored into statefulset/etcd", command + "backup-1.db");
         assertThat(named.err()).doesNotContain("on m2", "backup-2.db");

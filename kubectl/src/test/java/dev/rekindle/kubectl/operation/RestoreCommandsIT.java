@@ -109,6 +109,30 @@ class RestoreCommandsIT {
         assertThat(namespace.visible(EtcdRestore.class)).isEmpty();
     }
 
+    @Test
+    void dryRunPinsTheEndToABackupIfNoChangeIsNewer() {
+        fixture.completedBackup("good");
+        var running = fixture.start(RESTORER, "restore --at end --into sts/etcd --dry-run", "");
+        passPreflight();
+        assertThat(running.join().orFail().err()).endsWith(fixture.next("restore --into sts/etcd good"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restore --into", "drill"})
+    void takesEverySelector(String command) {
+        Map.of("--before 1:02", "before:", "--at 1:02", "time:", "--at-revision 7", "revision: 7")
+                .forEach((flag, field) -> assertThat(fixture.admin(command + " sts/etcd --dry-run=client --from offsite " + flag)
+                                .orFail()
+                                .out())
+                        .contains(field, "offsite"));
+    }
+
+    @Test
+    void annotatesAnAcceptedBackup() {
+        assertThat(fixture.admin("backup sts/etcd --to offsite --accept --dry-run=client").orFail().out())
+                .contains("rekindle.dev/accept: \"true\"");
+    }
+
     @Core
     @Test
     void restoresTheEndThatWasShown() {

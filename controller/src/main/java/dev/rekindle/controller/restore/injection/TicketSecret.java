@@ -3,6 +3,7 @@ package dev.rekindle.controller.restore.injection;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.source.IssuedTicket;
+import dev.rekindle.controller.restore.source.SourceRequest;
 import dev.rekindle.controller.restore.state.MemberPodState;
 import dev.rekindle.controller.restore.state.RestoreContext;
 import dev.rekindle.controller.restore.state.RestoreContext.RestoreOwnership;
@@ -46,34 +47,39 @@ public final class TicketSecret {
     }
 
     public static String nameOf(EtcdRestore restore) {
-        return restore.getMetadata().getName() + "-ticket";
+        return nameOf(restore.getMetadata().getName());
+    }
+
+    public static String nameOf(String request) {
+        return request + "-ticket";
     }
 
     /** Keeps a valid ticket in place for as long as a pod may still need it. */
     public StepResult issueTicket(RestoreContext context) throws ProblemException {
         if (!context.podStates().stream().allMatch(MemberPodState::isDone)) {
-            ensure(context.restore(), context.restore());
+            ensure(client, SourceRequest.of(context.restore()), clock.instant(), life -> issuer.ticket(context.restore(), life));
         }
         return new StepResult.Done();
     }
 
     /** Creates the Secret, or renews it if less than half of its lifetime is left. */
-    public void ensure(EtcdRestore restore, HasMetadata owner) throws ProblemException {
-        Optional<Secret> found = Optional.ofNullable(resource(restore).get());
+    public static void ensure(KubernetesClient client, SourceRequest request, Instant now, Issuer issuer)
+            throws ProblemException {
+        HasMetadata owner = request.owner();
+        Optional<Secret> found = Optional.ofNullable(resource(client, request).get());
         if (found.isPresent() && !RestoreOwnership.owns(owner, found.get())) {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
-                    "Secret " + nameOf(restore) + " exists and does not belong to this restore; delete it, or create an"
+                    "Secret " + nameOf(request.name()) + " exists and does not belong to this restore; delete it, or create an"
                             + " EtcdRestore with another name");
         }
-        Instant now = clock.instant();
         if (found.filter(ticket -> isFresh(time(ticket, ISSUED), time(ticket, EXPIRES), now))
                 .isPresent()) {
             return;
         }
-        IssuedTicket ticket = issuer.ticket(restore, LIFETIME);
+        IssuedTicket ticket = issuer.issue(LIFETIME);
         Secret wanted = new SecretBuilder()
-                .withMetadata(RestoreOwnership.metadata(owner, nameOf(restore)))
+                .withMetadata(RestoreOwnership.metadata(owner, nameOf(request.name())))
                 .editMetadata()
                 .addToAnnotations(ISSUED, now.truncatedTo(ChronoUnit.SECONDS).toString())
                 .addToAnnotations(
@@ -105,23 +111,23 @@ public final class TicketSecret {
 
     /** Deletes the Secret if this restore owns it. */
     public void remove(EtcdRestore restore) {
-        remove(restore, restore);
+        remove(client, SourceRequest.of(restore));
     }
 
-    /** Deletes the Secret if it has this owner. */
-    public void remove(EtcdRestore restore, HasMetadata owner) {
-        Secret found = resource(restore).get();
-        if (found != null && RestoreOwnership.owns(owner, found)) {
-            resource(restore)
+    /** Deletes the Secret if it has the request's owner. */
+    public static void remove(KubernetesClient client, SourceRequest request) {
+        Secret found = resource(client, request).get();
+        if (found != null && RestoreOwnership.owns(request.owner(), found)) {
+            resource(client, request)
                     .lockResourceVersion(found.getMetadata().getResourceVersion())
                     .delete();
         }
     }
 
-    private Resource<Secret> resource(EtcdRestore restore) {
+    private static Resource<Secret> resource(KubernetesClient client, SourceRequest request) {
         return client.secrets()
-                .inNamespace(restore.getMetadata().getNamespace())
-                .withName(nameOf(restore));
+                .inNamespace(request.namespace())
+                .withName(nameOf(request.name()));
     }
 
     private static Instant time(Secret secret, String annotation) {
@@ -135,7 +141,13 @@ public final class TicketSecret {
         }
     }
 
-    /** Issues tickets. */
+    /** Issues the ticket of one request. */
+    @FunctionalInterface
+    public interface Issuer {
+        IssuedTicket issue(Duration life) throws ProblemException;
+    }
+
+    /** Issues the tickets of restores. */
     @FunctionalInterface
     public interface TicketProvider {
         /** Issues a ticket whose URL should be valid for {@code life}. */

@@ -4,12 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.StoredObjectReport;
-import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.ReplayReport;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotReports;
-import dev.rekindle.controller.restore.target.Targets;
+import dev.rekindle.controller.restore.source.Refusals;
+import dev.rekindle.controller.restore.source.SourceRequest;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.status.Problems;
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
@@ -20,20 +21,21 @@ import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.Publication;
-import dev.rekindle.repository.catalogue.CatalogueEntry;
-import dev.rekindle.repository.catalogue.CatalogueReader;
 import dev.rekindle.repository.catalogue.Listing;
 import dev.rekindle.repository.encoding.EncodedUpload;
 import dev.rekindle.repository.encoding.Sha256;
 import dev.rekindle.repository.log.ChangeLog;
-import dev.rekindle.repository.log.LogException;
-import dev.rekindle.repository.log.LogIndex;
 import dev.rekindle.repository.log.ReplayPlan;
 import dev.rekindle.repository.log.RestorePoint;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.manifest.ManifestContent;
 import dev.rekindle.repository.replay.ReplayResult;
 import dev.rekindle.repository.replay.SnapshotBuilder;
+import dev.rekindle.repository.select.Chosen;
+import dev.rekindle.repository.select.RefusalException;
+import dev.rekindle.repository.select.Repository;
+import dev.rekindle.repository.select.Rule;
+import dev.rekindle.repository.select.Selector;
 import dev.rekindle.snapshot.Sizes;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.packed.FileKind;
@@ -49,83 +51,102 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
-/** Builds, stores and deletes the snapshot of one restore. The caller closes the destination. */
-record BuiltSnapshots(EtcdRestore restore, OpenDestination open) {
+/** Builds, stores and deletes the snapshot of one request. The caller closes the destination. */
+record BuiltSnapshots(SourceRequest request, OpenDestination open) {
     private static final int BUFFER_BYTES = 256 << 10;
     private static final Manifest.Source UNKNOWN_SOURCE =
             new Manifest.Source("0", "0", "", "", "", 0, "not-compared", List.of());
 
-    /** A stored result. */
-    record Built(StoredObjectReport object, Manifest manifest, ReplayResult result) {}
+    /** A stored result, and the key of the backup that it was built from. */
+    record Built(StoredObjectReport object, Manifest manifest, ReplayResult result, String base, List<String> warnings) {}
 
     /** Returns a directory that catalogues skip. Older releases find no name of a backup in it, and leave it alone. */
-    static ObjectPrefix directory(EtcdRestore restore) {
-        var target = new ObjectPrefix(restore.getMetadata().getNamespace() + "/"
-                + Targets.reference(restore).name() + "/");
+    static ObjectPrefix directory(SourceRequest request) {
+        var target = new ObjectPrefix(request.namespace() + "/"
+                + request.etcd() + "/");
         return new ObjectPrefix(BackupKeys.logOf(target).value() + "restores/"
-                + restore.getMetadata().getUid() + "/");
+                + request.uid() + "/");
     }
 
-    /** Builds exactly what the status pins. */
+    /** Builds the revision that the status pins. */
     Built build(Path scratch, Manifest.Tool tool) throws ProblemException, IOException {
-        StoredObjectReport base = requireNonNull(restore.getStatus().object());
-        ReplayReport replay = requireNonNull(restore.getStatus().replay());
+        StoredObjectReport base = requireNonNull(request.object());
+        ReplayReport replay = requireNonNull(request.replay());
         ObjectPrefix directory = BackupKeys.directoryOf(new ObjectKey(base.key()));
         var point =
                 new RestorePoint.AtRevision(requireNonNull(replay.revision()), Optional.ofNullable(replay.timeline()));
         Path full = scratch.resolve("full.db");
         Path output = scratch.resolve("built.db");
         try {
-            if (restore.getSpec().source().pointInTime() == null) {
+            if (request.source().pointInTime() == null) {
                 unpack(base, full);
                 requireSpace(scratch, Files.size(full));
                 return store(
                         output,
                         SnapshotBuilder.buildFromDruid(full, open.store(), directory, point, output),
-                        UNKNOWN_SOURCE,
-                        Manifest.Subject.NONE,
+                        Optional.empty(),
                         tool);
             }
-            var log = new ChangeLog(open.store(), directory, open.verifier(), open.privateKeys());
-            ReplayPlan plan = plan(log, base, point);
-            requireSpace(scratch, SnapshotBuilder.scratchBytes(log, plan));
-            return store(
-                    output,
-                    SnapshotBuilder.build(log, plan, scratch, output),
-                    plan.manifest().source(),
-                    plan.manifest().backup(),
-                    tool);
+            Repository repository = repository(directory, base, point);
+            ChangeLog log = repository.log(directory);
+            return repository.read(new Selector.At(point), Set.of(Rule.BELIEVE_MARKS), chosen -> {
+                ReplayPlan plan = chosen.replay().orElseThrow();
+                try {
+                    requireSpace(scratch, SnapshotBuilder.scratchBytes(log, plan));
+                } catch (ProblemException e) {
+                    throw new IOException(e);
+                }
+                return store(output, SnapshotBuilder.build(log, plan, scratch, output), Optional.of(chosen), tool);
+            });
+        } catch (RefusalException e) {
+            throw e.kind() == RefusalException.Kind.DAMAGED ? Refusals.of(e, open.name()) : changed(base, point);
+        } catch (IOException e) {
+            throw e.getCause() instanceof ProblemException problem ? problem : Problems.of(e, Reason.OBJECT_NOT_FOUND);
         } finally {
             Files.deleteIfExists(full);
             Files.deleteIfExists(output);
         }
     }
 
-    /** Allows only the base that the preflight has checked. Later backups serve as checkpoints. */
-    private static ReplayPlan plan(ChangeLog log, StoredObjectReport base, RestorePoint.AtRevision point)
+    /**
+     * Allows the base that the preflight has checked, and in case that is damaged, older ones of the same Kubernetes object. Later
+     * backups serve as checkpoints.
+     */
+    private Repository repository(ObjectPrefix directory, StoredObjectReport base, RestorePoint.AtRevision point)
             throws ProblemException, IOException {
-        List<CatalogueEntry> backups = new CatalogueReader(log.store(), log.verifier())
-                .read(log.directory()).entries().stream()
-                        .filter(entry -> entry.state()
-                                .readManifest()
-                                .filter(manifest -> entry.key().value().equals(base.key())
-                                        ? manifest.object().sha256().equals(base.sha256())
-                                        : manifest.snapshot().bootRevision() > point.revision())
-                                .isPresent())
-                        .toList();
-        try {
-            return LogIndex.of(log, backups).resolve(point);
-        } catch (LogException e) {
-            throw new ProblemException(
-                    Reason.OBJECT_NOT_FOUND,
-                    "the backup " + base.key() + " or a segment up to revision " + point.revision()
-                            + " was deleted or changed after the preflight, perhaps by retention; create another EtcdRestore",
-                    e);
-        }
+        var repository = new Repository(open.store(), directory, open.verifier(), open.privateKeys());
+        Manifest pinned = repository.catalogue().entries().stream()
+                .filter(entry -> entry.key().value().equals(base.key()))
+                .flatMap(entry -> entry.state().readManifest().stream())
+                .filter(manifest -> manifest.object().sha256().equals(base.sha256()))
+                .findFirst()
+                .orElseThrow(() -> changed(base, point));
+        return repository.only(entry -> entry.key().value().equals(base.key())
+                || entry.state()
+                        .readManifest()
+                        .filter(other -> other.backup().namespace().equals(pinned.backup().namespace()))
+                        .filter(other -> other.snapshot().bootRevision() > point.revision() || mayReplace(other, pinned))
+                        .isPresent());
+    }
+
+    private static boolean mayReplace(Manifest other, Manifest pinned) {
+        return other.time().started().isBefore(pinned.time().started())
+                && other.snapshot().bootRevision() <= pinned.snapshot().bootRevision()
+                && other.backup().clusterUid().equals(pinned.backup().clusterUid())
+                && other.controlPlane().isEmpty();
+    }
+
+    private static ProblemException changed(StoredObjectReport base, RestorePoint.AtRevision point) {
+        return new ProblemException(
+                Reason.OBJECT_NOT_FOUND,
+                "the backup " + base.key() + " or a segment up to revision " + point.revision()
+                        + " was deleted or changed after the preflight, perhaps by retention; create another EtcdRestore or drill");
     }
 
     private void requireSpace(Path scratch, long needed) throws ProblemException, IOException {
@@ -171,11 +192,12 @@ record BuiltSnapshots(EtcdRestore restore, OpenDestination open) {
         }
     }
 
-    private Built store(
-            Path file, ReplayResult result, Manifest.Source source, Manifest.Subject subject, Manifest.Tool tool)
-            throws IOException {
+    /** {@code chosen} is empty for etcd-druid, whose snapshots have no manifest. */
+    private Built store(Path file, ReplayResult result, Optional<Chosen> chosen, Manifest.Tool tool) throws IOException {
+        Manifest.Source source = chosen.map(one -> one.manifest().source()).orElse(UNKNOWN_SOURCE);
+        Manifest.Subject subject = chosen.map(one -> one.manifest().backup()).orElse(Manifest.Subject.NONE);
         // Each pod has its own key, because one on a lost node may still run.
-        ObjectKey key = directory(restore).key(UUID.randomUUID() + ".built");
+        ObjectKey key = directory(request).key(UUID.randomUUID() + ".built");
         var keys = new BackupKeys(key, key.withSuffix(".json"));
         SnapshotReport report = result.report();
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
@@ -215,16 +237,22 @@ record BuiltSnapshots(EtcdRestore restore, OpenDestination open) {
                         .map(found -> found.version().value())
                         .orElse(null),
                 open.encoding().recipients().isPresent());
-        return new Built(object, manifest, result);
+        String pinned = requireNonNull(request.object()).key();
+        String used = chosen.map(one -> one.backup().key().value()).orElse(pinned);
+        var warnings = new ArrayList<>(chosen.map(Chosen::warnings).orElse(List.of()));
+        if (!used.equals(pinned)) {
+            warnings.addFirst(pinned + " is damaged, so the snapshot was built from " + used);
+        }
+        return new Built(object, manifest, result, used, warnings);
     }
 
     /** Deletes what any pod has stored for the restore, and its unfinished uploads. */
     void deleteAll() throws ObjectStoreException {
-        for (StoredObject object : Listing.all(open.store(), directory(restore))) {
+        for (StoredObject object : Listing.all(open.store(), directory(request))) {
             open.store().delete(object.key(), object.version());
         }
         try {
-            open.store().sweep(directory(restore), Duration.ZERO);
+            open.store().sweep(directory(request), Duration.ZERO);
         } catch (ObjectStoreException e) {
             // A bucket may leave unfinished uploads to its lifecycle rules.
             if (e.kind() != ObjectStoreException.Kind.DENIED && e.kind() != ObjectStoreException.Kind.UNSUPPORTED) {

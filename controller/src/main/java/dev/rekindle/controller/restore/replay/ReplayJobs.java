@@ -6,8 +6,6 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.JobSettings;
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.api.restore.EtcdRestoreStatus;
-import dev.rekindle.api.restore.ReplayReport;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.api.schema.SizeText;
@@ -17,12 +15,14 @@ import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.NamespaceLimit;
 import dev.rekindle.controller.kube.PodStartProblem;
+import dev.rekindle.controller.restore.source.SourceRequest;
 import dev.rekindle.controller.restore.state.ReplayReportBuilder;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -35,7 +35,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the Job that builds a restore's snapshot, and deletes both afterwards. All names follow from the restore, so any controller can. */
+/** Runs the Job that builds a requested snapshot, and deletes both afterwards. All names follow from the request, so any controller can. */
 public final class ReplayJobs {
     private static final Logger LOG = LoggerFactory.getLogger(ReplayJobs.class);
     private static final String SCRATCH = "scratch";
@@ -64,66 +64,65 @@ public final class ReplayJobs {
         this.clock = clock;
     }
 
-    /** Returns whether the preflight has pinned changes whose snapshot is not stored yet. */
-    public static boolean isBuilding(EtcdRestore restore) {
-        return replay(restore).filter(report -> report.changes() == null).isPresent();
+    static String destination(SourceRequest request) {
+        return requireNonNull(request.object()).destination();
     }
 
-    private static Optional<ReplayReport> replay(EtcdRestore restore) {
-        return Optional.ofNullable(restore.getStatus())
-                .map(EtcdRestoreStatus::replay)
-                .filter(_ -> !restore.getSpec().dryRun());
+    /** What a build is waiting for, or why it has failed. */
+    public record JobState(RestorePhase phase, Reason reason, String message) {
+        static JobState failed(ProblemException problem) {
+            return new JobState(
+                    RestorePhase.FAILED, problem.reason(), "the snapshot could not be built and stored: " + problem.userMessage());
+        }
+
+        /** Shows it in the status of a restore. */
+        public void applyTo(RestoreStatusDraft draft) {
+            if (phase == RestorePhase.FAILED) {
+                draft.finish(phase, reason, "nothing was touched; " + message);
+            } else {
+                draft.transition(phase, reason, "nothing was touched yet; " + message);
+            }
+        }
     }
 
-    static String destination(EtcdRestore restore) {
-        return requireNonNull(restore.getStatus().object()).destination();
-    }
-
-    /** Ensures that the Job exists, and reports what it cannot report itself. */
-    public void follow(EtcdRestore restore, RestoreStatusDraft draft) {
-        WorkerJob desired = job(restore);
+    /** Ensures that the Job exists, and returns what it cannot report itself. */
+    public JobState follow(SourceRequest request) {
+        WorkerJob desired = job(request);
         try {
             Job job = desired.resource(client).get();
             if (job == null
-                    && !counting.tryRun(restore, () -> createWithinLimit(restore, desired))
+                    && !counting.tryRun(request.owner(), () -> createWithinLimit(request, desired))
                             .orElse(false)) {
-                draft.transition(
+                return new JobState(
                         RestorePhase.WAITING,
                         Reason.QUEUED,
                         "waiting to build the snapshot: a namespace has at most " + WorkerJob.MAX_PER_NAMESPACE
                                 + " Jobs at a time");
-            } else if (job != null && WorkerJob.hasCondition(job, "Failed")) {
-                fail(draft, desired.failure(client, job, destination(restore), "failed"));
-            } else {
-                draft.transition(
-                        RestorePhase.RESTORING,
-                        Reason.RUNNING,
-                        "nothing was touched yet; " + desired.text() + " builds the snapshot of revision "
-                                + replay(restore).orElseThrow().revision() + desired.podProblem(client));
             }
+            if (job != null && WorkerJob.hasCondition(job, "Failed")) {
+                return JobState.failed(desired.failure(client, job, destination(request), "failed"));
+            }
+            return new JobState(
+                    RestorePhase.RESTORING,
+                    Reason.RUNNING,
+                    desired.text() + " builds the snapshot of revision "
+                            + requireNonNull(request.replay()).revision() + desired.podProblem(client));
         } catch (ProblemException e) {
-            fail(draft, e);
+            return JobState.failed(e);
         }
     }
 
-    static void fail(RestoreStatusDraft draft, ProblemException problem) {
-        draft.finish(
-                RestorePhase.FAILED,
-                problem.reason(),
-                "nothing was touched; the snapshot could not be built and stored: " + problem.userMessage());
-    }
-
-    private boolean createWithinLimit(EtcdRestore restore, WorkerJob desired) throws ProblemException {
+    private boolean createWithinLimit(SourceRequest request, WorkerJob desired) throws ProblemException {
         if (!desired.isWithinLimit(client)) {
             return false;
         }
-        JobSettings settings = WorkerJob.settings(client, destination(restore));
+        JobSettings settings = WorkerJob.settings(client, destination(request));
         Job job = desired.build(
                 settings,
                 install.pods().requiredImage(),
-                DurationText.parse(restore.getSpec().timeout()),
+                DurationText.parse(request.timeout()),
                 ReplayProcess.ARGUMENT,
-                ReplayProcess.environment(restore, "/" + SCRATCH));
+                ReplayProcess.environment(request, "/" + SCRATCH));
         long memory = Math.max(MIN_MEMORY_LIMIT, SizeText.parse(settings.memory()));
         desired.create(
                 client,
@@ -153,34 +152,28 @@ public final class ReplayJobs {
         return true;
     }
 
-    /** Returns whether a Job or a built snapshot may exist. */
-    public static boolean needsCleanup(EtcdRestore restore) {
-        return replay(restore).filter(report -> report.cleanupTime() == null).isPresent();
-    }
-
     /** Deletes Job and snapshot of a restore that has ended or is being deleted. Returns when to try again, if that can help soon. */
     public Optional<Duration> cleanUp(EtcdRestore restore) {
-        boolean mayStillWrite = !deleteJob(restore);
+        SourceRequest request = SourceRequest.of(restore);
+        boolean mayStillWrite = !deleteJob(request);
         RestoreStatusDraft draft = RestoreStatusDraft.of(restore, clock);
         Optional<Duration> retry = Optional.of(POD_INTERVAL).filter(_ -> mayStillWrite);
         try {
-            deleteSnapshots(restore);
+            deleteSnapshots(request);
             if (!mayStillWrite) {
                 draft.status()
-                        .replay(ReplayReportBuilder.builder(replay(restore).orElseThrow())
+                        .replay(ReplayReportBuilder.builder(requireNonNull(request.replay()))
                                 .cleanupTime(clock.instant().truncatedTo(ChronoUnit.SECONDS))
                                 .build());
             }
         } catch (ProblemException | IOException e) {
             ProblemException problem = Problems.of(e, Reason.OBJECT_NOT_FOUND);
-            String left = BuiltSnapshots.directory(restore) + " of destination " + destination(restore)
+            String left = BuiltSnapshots.directory(request) + " of destination " + destination(request)
                     + " could not be deleted";
             LOG.warn("{}: {}", left, problem.userMessage());
-            if (requireNonNull(draft.status().preflight()).warnings().stream().noneMatch(one -> one.startsWith(left))) {
-                draft.warn(left + ", which is tried again until status.replay.cleanupTime is set: "
-                        + problem.userMessage());
-            }
-            retry = Optional.of(STORE_INTERVAL).filter(_ -> problem.reason().meaning() != Reason.Meaning.FAILURE);
+            // The store's own message may differ with every try.
+            draft.warn(left + " (" + problem.reason() + "), which is tried again until status.replay.cleanupTime is set");
+            retry =  Optional.of(STORE_INTERVAL).filter(_ -> problem.reason().meaning() != Reason.Meaning.FAILURE);
         }
         new RestoreStatusStore(client).write(restore, draft);
         return retry.filter(_ -> !restore.isMarkedForDeletion()
@@ -190,8 +183,8 @@ public final class ReplayJobs {
     }
 
     /** Deletes the Job, and returns whether its pods have ended. */
-    public boolean deleteJob(EtcdRestore restore) {
-        WorkerJob job = job(restore);
+    public boolean deleteJob(SourceRequest request) {
+        WorkerJob job = job(request);
         job.resource(client)
                 .withPropagationPolicy(DeletionPropagation.BACKGROUND)
                 .delete();
@@ -199,20 +192,21 @@ public final class ReplayJobs {
     }
 
     /** Works also if the namespace may no longer use the destination. */
-    public void deleteSnapshots(EtcdRestore restore) throws ProblemException, IOException {
+    public void deleteSnapshots(SourceRequest request) throws ProblemException, IOException {
         EtcdBackupDestination destination = client.resources(EtcdBackupDestination.class)
-                .withName(destination(restore))
+                .withName(destination(request))
                 .get();
         if (destination == null) {
             throw new ProblemException(Reason.DESTINATION_NOT_FOUND, "the destination no longer exists");
         }
         try (OpenDestination open = destinations.open(destination);
                 var _ = destinations.acquirePermit(open)) {
-            new BuiltSnapshots(restore, open).deleteAll();
+            new BuiltSnapshots(request, open).deleteAll();
         }
     }
 
-    private WorkerJob job(EtcdRestore restore) {
-        return new WorkerJob("restore", restore, 1, install);
+    private WorkerJob job(SourceRequest request) {
+        ObjectMeta subject = request.owner().getMetadata().edit().withName(request.name()).withUid(request.uid()).build();
+        return new WorkerJob("restore", subject, 1, install);
     }
 }

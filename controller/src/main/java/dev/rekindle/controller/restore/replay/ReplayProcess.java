@@ -3,32 +3,56 @@ package dev.rekindle.controller.restore.replay;
 import static java.util.Objects.requireNonNull;
 
 import dev.rekindle.api.Reason;
+import dev.rekindle.api.backup.SnapshotReport;
+import dev.rekindle.api.drill.DrillResult;
+import dev.rekindle.api.drill.DrillRun;
+import dev.rekindle.api.drill.EtcdRestoreDrill;
+import dev.rekindle.api.drill.EtcdRestoreDrillStatus.Pinned;
 import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.api.restore.ReplayReport;
+import dev.rekindle.controller.backup.SuspectBackups;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.kube.Install;
+import dev.rekindle.controller.kube.StatusWriter;
+import dev.rekindle.controller.restore.replay.ReplayJobs.JobState;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotReports;
+import dev.rekindle.controller.restore.source.SourceRequest;
+import dev.rekindle.controller.restore.state.DrillRunBuilder;
+import dev.rekindle.controller.restore.state.EtcdRestoreDrillStatusBuilder;
 import dev.rekindle.controller.restore.state.ReplayReportBuilder;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
+import dev.rekindle.controller.status.StatusText;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
+import dev.rekindle.repository.catalogue.CatalogueReader;
+import dev.rekindle.repository.catalogue.SuspectMark;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.replay.ReplayResult;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The main program of a restore's Job. It writes its result into the status, as a backup's Job does. */
+/** The main program of the Job of a restore or drill. It writes its result into the status, as a backup's Job does. */
 public final class ReplayProcess {
     /** The container argument that selects this program. */
     public static final String ARGUMENT = "build-snapshot";
@@ -36,6 +60,7 @@ public final class ReplayProcess {
     /** The variable with the path of an empty directory. */
     public static final String SCRATCH = "REKINDLE_SCRATCH_DIRECTORY";
 
+    private static final Logger LOG = LoggerFactory.getLogger(ReplayProcess.class);
     private static final String RESTORE = "REKINDLE_RESTORE";
 
     private final KubernetesClient client;
@@ -57,13 +82,8 @@ public final class ReplayProcess {
         }
     }
 
-    static Map<String, String> environment(EtcdRestore restore, String scratch) {
-        ObjectMeta metadata = restore.getMetadata();
-        return Map.of(
-                RESTORE,
-                String.join("/", metadata.getNamespace(), metadata.getName(), metadata.getUid()),
-                SCRATCH,
-                scratch);
+    static Map<String, String> environment(SourceRequest request, String scratch) {
+        return Map.of(RESTORE, String.join("/", request.namespace(), request.name(), request.uid()), SCRATCH, scratch);
     }
 
     /**
@@ -72,14 +92,18 @@ public final class ReplayProcess {
      * @throws ProblemException if another pod may succeed; other failures end the restore
      */
     public void run(String version) throws ProblemException {
-        EtcdRestore restore = running().filter(ReplayJobs::isBuilding).orElse(null);
-        if (restore == null) {
+        SourceRequest request = running().filter(SourceRequest::isBuilding).orElse(null);
+        if (request == null) {
             return;
         }
-        try (OpenDestination open = destinations.openToWrite(ReplayJobs.destination(restore), identity.getFirst())) {
-            var snapshots = new BuiltSnapshots(restore, open);
+        try (OpenDestination open = destinations.openToWrite(ReplayJobs.destination(request), identity.getFirst())) {
+            var snapshots = new BuiltSnapshots(request, open);
             BuiltSnapshots.Built built = snapshots.build(scratch, new Manifest.Tool("rekindle", version));
-            update(draft -> report(built, draft));
+            String base = requireNonNull(request.object()).key();
+            if (request.owner() instanceof EtcdRestoreDrill && !built.base().equals(base)) {
+                markIfDamaged(open, new ObjectKey(base));
+            }
+            report(request, built);
             if (running().isEmpty()) {
                 // The controller may have cleaned up already.
                 snapshots.deleteAll();
@@ -89,35 +113,80 @@ public final class ReplayProcess {
             if (problem.reason().meaning() != Reason.Meaning.FAILURE && problem.reason() != Reason.STORE_FULL) {
                 throw problem;
             }
-            update(draft -> ReplayJobs.fail(draft, problem));
+            JobState failed = JobState.failed(problem);
+            update(
+                    failed::applyTo,
+                    drill -> drill.active(withStep(drill, DrillResult.FAILED, List.of())
+                            .result(DrillResult.FAILED)
+                            .reason(failed.reason().toString())
+                            .message(StatusText.truncate(failed.message()))
+                            .completionTime(Instant.now().truncatedTo(ChronoUnit.SECONDS))
+                            .build()));
         }
     }
 
-    private static void report(BuiltSnapshots.Built built, RestoreStatusDraft draft) {
-        ReplayResult result = built.result();
-        draft.pin(built.object(), SnapshotReports.of(built.manifest()), null);
-        draft.status()
-                .replay(ReplayReportBuilder.builder(
-                                requireNonNull(draft.status().replay()))
-                        .baseRevision(result.baseRevision())
-                        .changes(result.changes())
-                        .verifiedRevision(result.verifiedRevision())
-                        .estimatedLeases(result.estimatedLeases())
-                        .build());
-        result.notes().reversed().forEach(draft::warn);
+    /** The controller checks a backup only if its drill fails, and this drill goes on with an older one. */
+    private void markIfDamaged(OpenDestination open, ObjectKey key) {
+        try {
+            Optional<CatalogueEntry> entry = new CatalogueReader(open.store(), open.verifier()).readOne(key);
+            Optional<SuspectMark> mark = entry.isPresent() ? SuspectMark.check(open.store(), entry.get()) : Optional.empty();
+            if (mark.isPresent()) {
+                SuspectBackups.mark(client, open.name(), mark.get());
+                mark.get().write(open.store());
+            }
+        } catch (IOException e) {
+            LOG.warn("{} was not marked as suspect: {}", key, e.getMessage());
+        }
     }
 
-    private void update(Consumer<RestoreStatusDraft> change) {
+    private void report(SourceRequest request, BuiltSnapshots.Built built) {
+        ReplayResult result = built.result();
+        SnapshotReport snapshot = SnapshotReports.of(built.manifest());
+        ReplayReport replay = ReplayReportBuilder.builder(requireNonNull(request.replay()))
+                .base(built.base())
+                .baseRevision(result.baseRevision())
+                .changes(result.changes())
+                .verifiedRevision(result.verifiedRevision())
+                .estimatedLeases(result.estimatedLeases())
+                .build();
+        update(
+                restore -> {
+                    restore.pin(built.object(), snapshot, null);
+                    restore.status().replay(replay);
+                    result.notes().reversed().forEach(restore::warn);
+                    built.warnings().reversed().forEach(restore::warn);
+                },
+                drill -> drill.active(withStep(drill, DrillResult.PASSED, built.warnings())
+                                .backup(built.base())
+                                .build())
+                        .pinned(new Pinned(requireNonNull(request.token()), built.object(), snapshot, replay)));
+    }
+
+    private static DrillRunBuilder withStep(EtcdRestoreDrillStatusBuilder drill, DrillResult result, List<String> warnings) {
+        DrillRun run = requireNonNull(drill.active());
+        long millis = Duration.between(run.startTime(), Instant.now()).toMillis()
+                - requireNonNull(run.steps().getFirst().milliseconds());
+        var steps = new ArrayList<>(run.steps());
+        steps.add(new DrillRun.Step(
+                "the snapshot is built from the changes",
+                result,
+                Math.max(0, millis),
+                warnings.isEmpty() ? null : StatusText.truncate(String.join("; ", warnings), StatusText.MAX_WORD_LENGTH)));
+        return DrillRunBuilder.builder(run).steps(steps);
+    }
+
+    private void update(Consumer<RestoreStatusDraft> ofRestore, UnaryOperator<EtcdRestoreDrillStatusBuilder> ofDrill) {
         while (true) {
             try {
-                running().filter(ReplayJobs::isBuilding).ifPresent(restore -> {
+                HasMetadata owner = running().filter(SourceRequest::isBuilding).map(SourceRequest::owner).orElse(null);
+                if (owner instanceof EtcdRestore restore) {
                     RestoreStatusDraft draft = RestoreStatusDraft.of(restore, Clock.systemUTC());
-                    change.accept(draft);
-                    DrillRestore.drill(restore)
-                            .ifPresentOrElse(
-                                    drill -> DrillRestore.write(client, drill, draft, Instant.now()),
-                                    () -> statuses.write(restore, draft));
-                });
+                    ofRestore.accept(draft);
+                    statuses.write(restore, draft);
+                } else if (owner instanceof EtcdRestoreDrill drill) {
+                    StatusWriter.once(
+                            client, drill, ofDrill.apply(EtcdRestoreDrillStatusBuilder.builder(drill.getStatus())).build());
+                }
                 return;
             } catch (KubernetesClientException e) {
                 if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
@@ -127,12 +196,22 @@ public final class ReplayProcess {
         }
     }
 
-    private Optional<EtcdRestore> running() {
+    private Optional<SourceRequest> running() {
+        Predicate<SourceRequest> isOwn = request -> request.uid().equals(identity.get(2));
         return statuses.read(identity.get(0), identity.get(1))
-                .filter(restore -> restore.getMetadata().getUid().equals(identity.get(2)))
-                .or(() -> DrillRestore.read(client, identity.get(0), identity.get(1)))
-                .filter(restore -> restore.getMetadata().getUid().equals(identity.get(2))
-                        && !RestoreStatusStore.isTerminal(restore))
-                .filter(restore -> !restore.isMarkedForDeletion() || !ReplayJobs.isBuilding(restore));
+                .filter(restore -> !RestoreStatusStore.isTerminal(restore))
+                .map(SourceRequest::of)
+                .filter(isOwn)
+                .or(() -> runningDrill().filter(isOwn))
+                .filter(request -> !request.owner().isMarkedForDeletion() || !request.isBuilding());
+    }
+
+    private Optional<SourceRequest> runningDrill() {
+        return SourceRequest.drillOf(identity.get(1))
+                .map(name -> client.resources(EtcdRestoreDrill.class).inNamespace(identity.get(0)).withName(name).get())
+                .filter(drill -> drill.getStatus() != null
+                        && drill.getStatus().active() != null
+                        && drill.getStatus().active().result() == null)
+                .map(SourceRequest::of);
     }
 }

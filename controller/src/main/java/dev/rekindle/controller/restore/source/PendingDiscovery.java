@@ -52,7 +52,7 @@ final class PendingDiscovery {
     }
 
     /** Fails if discovery could not read a backup that may be newer than the newest known one. */
-    void requireNewerRead(String namespace, String cluster, Instant newest, @Nullable Instant before)
+    void requireNewerRead(String namespace, String cluster, Instant newest, Instant before)
             throws ProblemException {
         Optional<DiscoveryReport.Note> unread = PagedList.of(client.resources(EtcdBackupDestination.class))
                 .filter(one -> one.getSpec().discovery() != null && destinations.permits(one, namespace))
@@ -61,7 +61,7 @@ final class PendingDiscovery {
                 .filter(note -> note.message().startsWith(DiscoveryLabels.UNREAD_NOTE)
                         && note.where().startsWith(namespace + "/" + cluster + "/"))
                 .filter(note -> BackupKeys.stamp(new ObjectKey(note.where()))
-                        .filter(time -> time.isAfter(newest) && SourceLookup.isBefore(time, before))
+                        .filter(time -> time.isAfter(newest) && time.isBefore(before))
                         .isPresent())
                 .findFirst();
         if (unread.isPresent()) {

@@ -1,9 +1,6 @@
 package dev.rekindle.controller.restore.source;
 
-import static java.util.Objects.requireNonNullElse;
-
 import dev.rekindle.api.Reason;
-import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.PointInTime;
 import dev.rekindle.api.restore.ReplayReport;
 import dev.rekindle.api.restore.RestoreSource;
@@ -14,44 +11,33 @@ import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.etcd.EtcdSources;
 import dev.rekindle.controller.kube.PagedList;
-import dev.rekindle.controller.lineage.KnownRestores;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.ObjectKey;
-import dev.rekindle.objectstore.ObjectPrefix;
-import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.repository.BackupKeys;
-import dev.rekindle.repository.catalogue.Catalogue;
-import dev.rekindle.repository.catalogue.CatalogueEntry;
-import dev.rekindle.repository.catalogue.CatalogueReader;
 import dev.rekindle.repository.catalogue.DruidDeltas;
-import dev.rekindle.repository.catalogue.Listing;
 import dev.rekindle.repository.encoding.EncodedBytes;
 import dev.rekindle.repository.encoding.EncodingException;
-import dev.rekindle.repository.history.RestoredClusters;
-import dev.rekindle.repository.log.ChangeLog;
-import dev.rekindle.repository.log.LogIndex;
 import dev.rekindle.repository.log.ReplayPlan;
 import dev.rekindle.repository.log.RestorePoint;
 import dev.rekindle.repository.log.RestoreWindow;
+import dev.rekindle.repository.select.Chosen;
+import dev.rekindle.repository.select.RefusalException;
+import dev.rekindle.repository.select.Repository;
+import dev.rekindle.repository.select.Selector;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds the changes that a restore applies to a full backup: those of a change log, or etcd-druid's. */
-record ReplayLookup(KubernetesClient client, Destinations destinations) {
+record ReplayLookup(KubernetesClient client, Destinations destinations, SourceLookup lookup) {
     /** A running recorder stores a change well within this time. */
     private static final Duration SEGMENT_TIMEOUT = Duration.ofSeconds(30);
-
-    /** A full backup, and the changes to apply to it, if any. */
-    record Selection(RequestedObject base, Optional<ReplayReport> replay, List<String> warnings) {}
 
     /**
      * Where a log is.
@@ -61,41 +47,36 @@ record ReplayLookup(KubernetesClient client, Destinations destinations) {
     private record Place(String destination, String cluster, boolean byUrls) {}
 
     /** Resolves a point in time. Admission has checked that the author may read the backups of its namespace. */
-    Selection find(EtcdRestore restore, PointInTime point, Optional<EtcdState> running)
+    FoundSource find(SourceRequest request, PointInTime point, Optional<EtcdState> running)
             throws ProblemException, IOException {
-        String namespace =
-                requireNonNullElse(point.namespace(), restore.getMetadata().getNamespace());
+        String namespace = request.sourceNamespace();
         if (namespace.equals(ControlPlaneNames.NAMESPACE)) {
             throw ControlPlaneRefusal.of("a change log of namespace " + namespace);
         }
-        if (!namespace.equals(restore.getMetadata().getNamespace())) {
+        if (!namespace.equals(request.namespace())) {
             AdmissionPolicies.requireAccessChecked(client, "source.pointInTime.namespace");
         }
         Place place = place(namespace, point);
-        requireStorable(restore, place.destination());
-        var directory = new ObjectPrefix(namespace + "/" + place.cluster() + "/");
+        requireStorable(request, place.destination());
         try (OpenDestination open = destinations.open(place.destination(), namespace);
                 var _ = destinations.acquirePermit(open)) {
-            Catalogue catalogue = new CatalogueReader(open.store(), open.verifier()).read(directory);
-            var log = new ChangeLog(open.store(), directory, open.verifier(), List.of());
             var warnings = new ArrayList<String>();
-            ReplayPlan plan = resolve(LogIndex.of(log, catalogue.entries()), restore, point, running, warnings);
-            warnings.addAll(plan.warnings());
-            if (point.timeline() == null) {
-                requireIntended(restore, point, place, catalogue, plan, KnownRestores.in(client, namespace));
+            Repository repository = lookup.repository(open, namespace, place.cluster(), warnings);
+            Chosen chosen = resolve(repository, request, point, running, warnings);
+            if (point.timeline() == null && !place.byUrls()) {
+                String base = chosen.backup().key().value();
+                SourceKind.requireToFit(
+                        base,
+                        SourceKind.of(repository.catalogue(), chosen.backup().time()),
+                        request,
+                        "name another time, or to restore this one, use "
+                                + chosen.replay()
+                                        .map(plan -> Refusals.byRevision(plan.revision(), plan.timeline()))
+                                        .orElse(Refusals.byObject(open.name(), base)));
             }
-            var report = new ReplayReport(
-                    plan.base().key().value(),
-                    plan.manifest().snapshot().bootRevision(),
-                    plan.timeline(),
-                    plan.revision(),
-                    plan.time().truncatedTo(ChronoUnit.SECONDS),
-                    plan.highestRevision(),
-                    null,
-                    null,
-                    null,
-                    null);
-            return new Selection(RequestedObject.of(open.name(), plan.base()), Optional.of(report), warnings);
+            return FoundSource.of(open.name(), chosen, warnings);
+        } catch (RefusalException e) {
+            throw Refusals.of(e, place.destination());
         }
     }
 
@@ -137,76 +118,52 @@ record ReplayLookup(KubernetesClient client, Destinations destinations) {
         return places.getFirst();
     }
 
-    private static ReplayPlan resolve(
-            LogIndex index, EtcdRestore restore, PointInTime point, Optional<EtcdState> running, List<String> warnings)
+    private static Chosen resolve(
+            Repository repository, SourceRequest request, PointInTime point, Optional<EtcdState> running, List<String> warnings)
             throws ProblemException, IOException {
         Instant time = point.time();
         if (time == null) {
-            return index.resolve(
+            return resolve(
+                    repository,
                     point.revision() == null
                             ? new RestorePoint.AtEnd()
                             : new RestorePoint.AtRevision(point.revision(), Optional.ofNullable(point.timeline())));
         }
-        Optional<RestoreWindow.Range> last = index.window().last().filter(range -> time.isAfter(range.to()));
-        if (last.isPresent()) {
+        try {
+            return resolve(repository, new RestorePoint.AtTime(time));
+        } catch (RefusalException e) {
+            if (e.kind() != RefusalException.Kind.AFTER_THE_END) {
+                throw e;
+            }
+            RestoreWindow.Range last = repository.index(repository.catalogue().prefix()).window().last().orElseThrow();
             // The log of a quiet etcd is extended only every few minutes.
-            ReplayPlan end = index.resolve(new RestorePoint.AtRevision(
-                    last.get().lastRevision(), Optional.of(last.get().timeline())));
-            if (!time.isAfter(Instant.parse(restore.getMetadata().getCreationTimestamp()))
-                    && end.segments().getLast().equals(index.segments().getLast())
-                    && running.equals(
-                            Optional.of(new EtcdState(end.manifest().source().clusterId(), end.revision())))) {
-                warnings.add("the recorded times end at " + last.get().to() + ", and etcd reports no write since then");
-                return end;
+            if (running.isPresent()
+                    && running.get().revision() == last.lastRevision()
+                    && !time.isAfter(Instant.parse(request.owner().getMetadata().getCreationTimestamp()))) {
+                Chosen end = resolve(repository, new RestorePoint.AtEnd());
+                if (end.replay().map(ReplayPlan::timeline).equals(Optional.of(last.timeline()))
+                        && running.get().equals(new EtcdState(end.manifest().source().clusterId(), end.revision()))) {
+                    warnings.add("the recorded times end at " + last.to() + ", and etcd reports no write since then");
+                    return end;
+                }
             }
             if (Duration.between(time, Instant.now()).abs().compareTo(SEGMENT_TIMEOUT) < 0) {
                 throw new ProblemException(
-                        Reason.RUNNING,
-                        "the stored changes end at " + last.get().to() + "; waiting for those up to " + time);
+                        Reason.RUNNING, "the stored changes end at " + last.to() + "; waiting for those up to " + time, e);
             }
+            throw e;
         }
-        return index.resolve(new RestorePoint.AtTime(time));
     }
 
-    /** Applies the guards of {@code latest} to the base and the backups before it. */
-    private static void requireIntended(
-            EtcdRestore restore,
-            PointInTime point,
-            Place place,
-            Catalogue catalogue,
-            ReplayPlan plan,
-            RestoredClusters restored)
-            throws ProblemException, IOException {
-        String advice = "name another time, or to restore this one, revision " + plan.revision() + " and timeline "
-                + plan.timeline();
-        Predicate<CatalogueEntry> isRolledBack =
-                entry -> CatalogueEntry.summarize(List.of(entry)).stream().anyMatch(restored::isRolledBack);
-        if (isRolledBack.test(plan.base())) {
-            throw new ProblemException(
-                    Reason.BAD_REQUEST, "these changes are from a restore that was rolled back; " + advice);
-        }
-        List<CatalogueEntry> backups = catalogue.entries().stream()
-                .dropWhile(entry -> !entry.equals(plan.base()))
-                .filter(entry -> entry.verified() && !isRolledBack.test(entry))
-                .toList();
-        if (!place.byUrls()) {
-            SourceKind.requireNewestToFit(
-                    backups.stream().flatMap(SourceKind::of).toList(),
-                    restore.getSpec().target(),
-                    advice);
-        }
-        if (point.time() == null && point.revision() == null) {
-            catalogue.requireNewerChecked(Optional.of(plan.base()), Instant.MAX);
-        }
-        SourceLookup.requireUnambiguous(
-                CatalogueEntry.summarize(backups), true, restored, "before these changes", advice);
+    private static Chosen resolve(Repository repository, RestorePoint point) throws IOException {
+        return repository.resolve(new Selector.At(point), SourceLookup.RULES);
     }
 
     /** Adds etcd-druid's delta snapshots to an object, if the restore asks for them. */
-    Selection after(EtcdRestore restore, RequestedObject full) throws ProblemException, IOException {
-        RestoreSource.ObjectReference object = restore.getSpec().source().object();
+    FoundSource after(SourceRequest request, RequestedObject full) throws ProblemException, IOException {
+        RestoreSource.ObjectReference object = request.source().object();
         if (object == null || !Boolean.TRUE.equals(object.replayIncrements())) {
-            return new Selection(full, Optional.empty(), List.of());
+            return new FoundSource(full, List.of());
         }
         ObjectKey key = full.objectKey();
         if (!key.name().startsWith("Full-")) {
@@ -216,29 +173,28 @@ record ReplayLookup(KubernetesClient client, Destinations destinations) {
                             + "; for a continuous backup, use source.pointInTime");
         }
         try (OpenDestination open = destinations.open(
-                        full.destination(), restore.getMetadata().getNamespace());
+                        full.destination(), request.namespace());
                 var _ = destinations.acquirePermit(open)) {
             Optional<DruidDeltas> found =
                     DruidDeltas.after(key.name(), DruidDeltas.in(open.store(), BackupKeys.directoryOf(key)));
             if (found.isEmpty()) {
-                return new Selection(
-                        full,
-                        Optional.empty(),
+                return new FoundSource(full,
                         List.of("no delta snapshot follows " + key.name() + ", so it is restored as it is"));
             }
-            requireStorable(restore, full.destination());
-            return new Selection(
+            requireStorable(request, full.destination());
+            return new FoundSource(
                     full,
                     found.map(deltas -> new ReplayReport(
                             key.value(), deltas.from(), null, deltas.to(), null, deltas.to(), null, null, null, null)),
+                    found.get().to(),
                     List.of());
         }
     }
 
     /** Fails if the destination is not safe to write to, or could not decrypt the built snapshot. */
-    private void requireStorable(EtcdRestore restore, String destination) throws ProblemException {
+    private void requireStorable(SourceRequest request, String destination) throws ProblemException {
         try (OpenDestination open =
-                destinations.openToWrite(destination, restore.getMetadata().getNamespace())) {
+                destinations.openToWrite(destination, request.namespace())) {
             EncodedBytes.encode(new byte[1], open.encoding(), "", Instant.EPOCH, "")
                     .decode(open.privateKeys(), "", Instant.EPOCH, "");
         } catch (EncodingException e) {
@@ -247,25 +203,6 @@ record ReplayLookup(KubernetesClient client, Destinations destinations) {
                     "EtcdBackupDestination/" + destination
                             + " cannot decrypt what it stores; name a Secret with the privateKey of a recipient in its encryption.privateKeySecret",
                     e);
-        }
-    }
-
-    /** Tells a restore of {@code latest} about a log beside its backup. Lists the log's few pins, and no segments. */
-    Optional<String> describeNewerChanges(EtcdRestore restore, RequestedObject backup) throws ProblemException {
-        if (restore.getSpec().source().latest() == null) {
-            return Optional.empty();
-        }
-        try (OpenDestination open = destinations.open(
-                        backup.destination(), restore.getMetadata().getNamespace());
-                var _ = destinations.acquirePermit(open)) {
-            return Listing.all(open.store(), BackupKeys.pinsOf(BackupKeys.directoryOf(backup.objectKey()))).stream()
-                    .findAny()
-                    .map(_ ->
-                            "the change log beside this backup was not read, and may have newer changes; to restore them too,"
-                                    + " use source.pointInTime, or kubectl rekindle restore --at end");
-        } catch (ObjectStoreException _) {
-            // A hint must not stop a restore, which needs no right to list.
-            return Optional.empty();
         }
     }
 }

@@ -290,7 +290,7 @@ final class SnapshotInspector {
                     Reason.OBJECT_CHANGED,
                     "the manifest " + object.manifestKey() + " of destination " + destination.name()
                             + " has changed since the restore started: it " + what
-                            + "; find out who writes to the store, and create another EtcdRestore");
+                            + "; find out who writes to the store, and create another EtcdRestore or drill");
         }
     }
 }

@@ -1,20 +1,22 @@
 package dev.rekindle.controller.restore.source;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.backup.StoredObjectReport;
+import dev.rekindle.api.restore.AftermathReport;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
-import dev.rekindle.api.restore.PointInTime;
+import dev.rekindle.api.restore.ExistingData;
 import dev.rekindle.api.restore.ReplayReport;
 import dev.rekindle.api.restore.RestoreSource;
+import dev.rekindle.api.restore.RevisionBump;
 import dev.rekindle.controller.destination.DestinationExposure;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
-import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotOrigin;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotReports;
 import dev.rekindle.controller.restore.source.ForeignSnapshotReader.ForeignSnapshot;
 import dev.rekindle.controller.restore.source.RevisionHistory.LostRevisions;
@@ -51,7 +53,7 @@ public final class SnapshotSources {
         this.client = client;
         this.destinations = destinations;
         this.lookup = new SourceLookup(client, destinations);
-        this.replays = new ReplayLookup(client, destinations);
+        this.replays = new ReplayLookup(client, destinations, lookup);
         this.tickets = new TicketIssuer(client);
     }
 
@@ -62,11 +64,39 @@ public final class SnapshotSources {
      * @throws ProblemException if the source cannot be restored
      */
     public ChosenSnapshot choose(EtcdRestore restore, Optional<EtcdState> running) throws ProblemException {
+        SourceRequest request = SourceRequest.of(restore);
+        boolean isBuilt = request.replay() != null && request.snapshot() != null;
+        ChosenSnapshot found = isBuilt
+                ? built(request, requireNonNull(restore.getStatus().preflight()).warnings())
+                : find(request, running);
+        RevisionBump bump = restore.getSpec().revisionBump();
+        var warnings = new ArrayList<>(found.warnings());
+        if (!isBuilt && bump.mode() == RevisionBump.Mode.NONE) {
+            warnings.add("the revision is not raised; restart every client that watches");
+        }
+        Optional<EtcdState> taken =
+                found.origin().map(from -> new EtcdState(from.clusterId(), EtcdState.revisionOf(found.snapshot())));
+        RevisionHistory history = RevisionHistory.read(client, restore, running);
+        OptionalLong seen = LongStream.concat(
+                        history.highest(found.origin(), taken).stream(), found.lastSeenRevision().stream())
+                .max();
+        return new ChosenSnapshot(
+                found.object(),
+                found.snapshot(),
+                found.origin(),
+                found.takenAt(),
+                RevisionHistory.bump(bump, found.snapshot().revision(), seen),
+                seen,
+                running,
+                taken.map(new LostRevisions(history)::since).orElseGet(OptionalLong::empty),
+                warnings,
+                found.replay());
+    }
+
+    /** Chooses like {@link #choose}, but without the revision bump and the losses, which concern only a replaced etcd. */
+    public ChosenSnapshot find(SourceRequest request, Optional<EtcdState> running) throws ProblemException {
         try {
-            EtcdRestoreStatus status = restore.getStatus();
-            return status != null && status.replay() != null && status.snapshot() != null
-                    ? built(restore, status, running)
-                    : stored(restore, running);
+            return stored(request, running);
         } catch (IOException e) {
             throw Problems.of(e, Reason.OBJECT_NOT_FOUND);
         }
@@ -139,11 +169,25 @@ public final class SnapshotSources {
      * @throws ProblemException if the object has changed or is unreadable
      */
     public IssuedTicket ticket(EtcdRestore restore, Duration lifetime) throws ProblemException {
-        PinnedSnapshot pinned = PinnedSnapshot.of(restore);
+        Long bump = Optional.ofNullable(restore.getStatus())
+                .map(EtcdRestoreStatus::aftermath)
+                .map(AftermathReport::revisionBump)
+                .orElse(null);
+        return ticket(
+                SourceRequest.of(restore),
+                PinnedSnapshot.require(bump, "status.aftermath.revisionBump"),
+                restore.getSpec().existingData(),
+                lifetime);
+    }
+
+    /** Issues a ticket for the snapshot that a request has pinned. */
+    public IssuedTicket ticket(SourceRequest request, long bump, ExistingData existingData, Duration lifetime)
+            throws ProblemException {
+        PinnedSnapshot pinned = PinnedSnapshot.of(request, bump, existingData);
         try (OpenDestination open = destinations.open(
-                        pinned.object().destination(), restore.getMetadata().getNamespace());
+                        pinned.object().destination(), request.namespace());
                 var _ = destinations.acquirePermit(open)) {
-            return tickets.issue(restore, pinned, open, lifetime);
+            return tickets.issue(request, pinned, open, lifetime);
         } catch (IOException e) {
             throw Problems.of(e, Reason.OBJECT_NOT_FOUND);
         }
@@ -153,94 +197,83 @@ public final class SnapshotSources {
     public record Location(String destination, String key) {}
 
     /** Returns the backup that {@link #choose} inspects, even if it rejects it. */
-    public Optional<Location> locate(EtcdRestore restore) {
+    public Optional<Location> locate(SourceRequest request) {
         try {
             RequestedObject base =
-                    select(restore, Optional.empty(), new ArrayList<>()).base();
+                    select(request, Optional.empty()).base();
             return Optional.of(new Location(base.destination(), base.key()));
         } catch (ProblemException | IOException _) {
             return Optional.empty();
         }
     }
 
-    private ReplayLookup.Selection select(EtcdRestore restore, Optional<EtcdState> running, List<String> warnings)
-            throws ProblemException, IOException {
-        PointInTime point = restore.getSpec().source().pointInTime();
-        return point == null
-                ? replays.after(restore, lookup.find(restore, warnings))
-                : replays.find(restore, point, running);
+    private FoundSource select(SourceRequest request, Optional<EtcdState> running) throws ProblemException, IOException {
+        RestoreSource source = request.source();
+        if (source.pointInTime() != null) {
+            return replays.find(request, source.pointInTime(), running);
+        }
+        return source.latest() != null
+                ? lookup.latest(request, source.latest())
+                : replays.after(request, lookup.named(request));
     }
 
-    private ChosenSnapshot stored(EtcdRestore restore, Optional<EtcdState> running)
+    private ChosenSnapshot stored(SourceRequest request, Optional<EtcdState> running)
             throws ProblemException, IOException {
-        var warnings = new ArrayList<String>();
-        ReplayLookup.Selection selection = select(restore, running, warnings);
+        FoundSource selection = select(request, running);
         RequestedObject requested = selection.base();
-        InspectedSource found = inspect(requested, restore.getMetadata().getNamespace());
+        InspectedSource found = inspect(requested, request.namespace());
         Optional<Manifest> manifest = found.inspected().manifest();
         SnapshotReport base = manifest.map(SnapshotReports::of)
                 .orElseGet(() -> SnapshotReports.of(found.inspected().object(), requested.sha256(), found.metadata()));
-        warnings.addAll(selection.warnings());
-        replays.describeNewerChanges(restore, requested).ifPresent(warnings::add);
-        warnings.addAll(warnings(restore, requested, found, base));
+        var warnings = new ArrayList<>(selection.warnings());
+        warnings.addAll(warnings(request, requested, found, base));
         // The name of etcd-druid's snapshot can understate its revision.
         Optional<ReplayReport> replay =
                 selection.replay().filter(report -> requireNonNull(report.revision()) >= base.revision());
         SnapshotReport snapshot = replay.map(ReplayReport::revision)
                 .map(revision -> SnapshotReports.at(base, revision))
                 .orElse(base);
-        return chosen(restore, found.inspected().report(requested), snapshot, manifest, replay, warnings, running);
+        return chosen(
+                found.inspected().report(requested), snapshot, manifest, replay, selection.highestRevision(), warnings);
     }
 
     /** Returns the snapshot that the restore's Job has stored. */
-    private ChosenSnapshot built(EtcdRestore restore, EtcdRestoreStatus status, Optional<EtcdState> running)
-            throws ProblemException, IOException {
-        StoredObjectReport object = requireNonNull(status.object());
-        SnapshotReport snapshot = requireNonNull(status.snapshot());
+    private ChosenSnapshot built(SourceRequest request, List<String> warnings) throws ProblemException {
+        StoredObjectReport object = requireNonNull(request.object());
+        SnapshotReport snapshot = requireNonNull(request.snapshot());
+        ReplayReport replay = requireNonNull(request.replay());
         try (OpenDestination open = destinations.open(
-                        object.destination(), restore.getMetadata().getNamespace());
+                        object.destination(), request.namespace());
                 var _ = destinations.acquirePermit(open)) {
             // The origin of etcd-druid's snapshots stays unknown.
             Optional<Manifest> origin = new ChosenManifest(open, object, snapshot)
                     .read()
-                    .filter(_ -> restore.getSpec().source().pointInTime() != null);
+                    .filter(_ -> request.source().pointInTime() != null);
             return chosen(
-                    restore,
-                    object,
-                    snapshot,
-                    origin,
-                    Optional.ofNullable(status.replay()),
-                    requireNonNull(status.preflight()).warnings(),
-                    running);
+                    object, snapshot, origin, Optional.of(replay), requireNonNullElse(replay.highestRevision(), 0L), warnings);
+        } catch (IOException e) {
+            throw Problems.of(e, Reason.OBJECT_NOT_FOUND);
         }
     }
 
-    private ChosenSnapshot chosen(
-            EtcdRestore restore,
+    private static ChosenSnapshot chosen(
             StoredObjectReport object,
             SnapshotReport snapshot,
             Optional<Manifest> manifest,
             Optional<ReplayReport> replay,
-            List<String> warnings,
-            Optional<EtcdState> running)
-            throws ProblemException {
-        Optional<SnapshotOrigin> origin = manifest.map(SnapshotReports::origin);
-        Optional<EtcdState> taken = origin.map(from -> new EtcdState(from.clusterId(), EtcdState.revisionOf(snapshot)));
-        RevisionHistory history = RevisionHistory.read(client, restore, running);
-        LongStream recorded = replay.map(ReplayReport::highestRevision).stream()
-                .mapToLong(revision -> Math.min(revision, RevisionHistory.MAX_UNVERIFIED_REVISION));
-        OptionalLong seen = LongStream.concat(history.highest(origin, taken).stream(), recorded)
-                .max();
+            long highestRevision,
+            List<String> warnings) {
         return new ChosenSnapshot(
                 object,
                 snapshot,
-                origin,
-                replay.map(ReplayReport::time)
-                        .or(() -> manifest.map(known -> known.time().started())),
-                RevisionHistory.bump(restore.getSpec().revisionBump(), snapshot.revision(), seen),
-                seen,
-                running,
-                taken.map(new LostRevisions(history)::since).orElseGet(OptionalLong::empty),
+                manifest.map(SnapshotReports::origin),
+                replay.map(ReplayReport::time).or(() -> manifest.map(known -> known.time().started())),
+                0,
+                highestRevision > 0
+                        ? OptionalLong.of(Math.min(highestRevision, RevisionHistory.MAX_UNVERIFIED_REVISION))
+                        : OptionalLong.empty(),
+                Optional.empty(),
+                OptionalLong.empty(),
                 warnings,
                 replay);
     }
@@ -249,26 +282,21 @@ public final class SnapshotSources {
      * Checks for a backup of an earlier namespace. A restore by key is exempt: its author may read the whole
      * destination.
      */
-    private Optional<String> checkInheritance(EtcdRestore restore, InspectedSource found) throws ProblemException {
-        RestoreSource source = restore.getSpec().source();
+    private Optional<String> checkInheritance(SourceRequest request, InspectedSource found) throws ProblemException {
+        RestoreSource source = request.source();
         Optional<Manifest> manifest = found.inspected().manifest();
         if (source.object() != null || manifest.isEmpty()) {
             return Optional.empty();
         }
-        Namespace owner = client.namespaces()
-                .withName(Optional.ofNullable(source.latest())
-                        .map(RestoreSource.Latest::namespace)
-                        .or(() -> Optional.ofNullable(source.pointInTime()).map(PointInTime::namespace))
-                        .orElse(restore.getMetadata().getNamespace()))
-                .get();
+        Namespace owner = client.namespaces().withName(request.sourceNamespace()).get();
         return owner == null ? Optional.empty() : found.exposure().checkInheritance(manifest.get(), owner);
     }
 
     private List<String> warnings(
-            EtcdRestore restore, RequestedObject requested, InspectedSource found, SnapshotReport snapshot)
+            SourceRequest request, RequestedObject requested, InspectedSource found, SnapshotReport snapshot)
             throws ProblemException {
         var warnings = new ArrayList<String>();
-        checkInheritance(restore, found).ifPresent(warnings::add);
+        checkInheritance(request, found).ifPresent(warnings::add);
         found.exposure().customerKeyWarning().ifPresent(warnings::add);
         if (found.inspected().manifest().isEmpty()) {
             warnings.add("the object has no manifest, so these are unknown: its origin, its time"
@@ -290,10 +318,6 @@ public final class SnapshotSources {
         if (!snapshot.alarms().isEmpty()) {
             warnings.add("alarms were raised when the backup was taken: " + String.join(", ", snapshot.alarms())
                     + "; the restored etcd starts without them");
-        }
-        switch (restore.getSpec().revisionBump().mode()) {
-            case NONE -> warnings.add("the revision is not raised; restart every client that watches");
-            case AUTO, FIXED -> {}
         }
         return List.copyOf(warnings);
     }

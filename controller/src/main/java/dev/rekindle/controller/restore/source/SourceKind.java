@@ -8,7 +8,9 @@ import dev.rekindle.api.restore.RestoreTarget;
 import dev.rekindle.controller.backup.DiscoveryLabels;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.repository.catalogue.BackupState;
+import dev.rekindle.repository.catalogue.Catalogue;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -41,7 +43,15 @@ enum SourceKind {
                 source == null ? "" : source.clusterId());
     }
 
-    static Stream<Backup> of(CatalogueEntry entry) {
+    /** Returns the verified backups that started up to a time, newest first. */
+    static List<Backup> of(Catalogue catalogue, Instant limit) {
+        return catalogue.entries().stream()
+                .filter(entry -> entry.verified() && !entry.time().isAfter(limit))
+                .flatMap(SourceKind::of)
+                .toList();
+    }
+
+    private static Stream<Backup> of(CatalogueEntry entry) {
         return entry.state() instanceof BackupState.Complete(var manifest)
                 ? Stream.of(new Backup(
                         entry.key().value(),
@@ -64,19 +74,25 @@ enum SourceKind {
                 : source.statefulSet() != null ? STATEFUL_SET : source.owner() != null ? OWNER : URLS;
     }
 
-    /** Fails if the newest backup is of another kind than the target, while an older one is of the target's kind. */
-    static void requireNewestToFit(List<Backup> newestFirst, RestoreTarget target, String advice)
+    /** Without a target, every Kubernetes object may be the etcd. */
+    private boolean fits(Optional<RestoreTarget> target) {
+        return switch (this) {
+            case ETCD_CLUSTER -> target.stream().allMatch(one -> one.etcdCluster() != null);
+            case STATEFUL_SET -> target.stream().allMatch(one -> one.etcdCluster() == null);
+            case OWNER -> target.stream().allMatch(one -> one.owner() != null);
+            case OBJECT -> true;
+            case URLS, UNKNOWN -> false;
+        };
+    }
+
+    /** Fails if the chosen backup is of another kind than the target, while another one is of the target's kind. */
+    static void requireToFit(String chosen, List<Backup> newestFirst, SourceRequest request, String advice)
             throws ProblemException {
-        SourceKind wanted = target.etcdCluster() != null ? ETCD_CLUSTER : STATEFUL_SET;
-        Optional<Backup> own = newestFirst.stream()
-                .filter(backup -> backup.kind() == wanted
-                        || backup.kind() == OBJECT
-                        || (backup.kind() == OWNER && target.owner() != null))
-                .findFirst();
-        if (own.isEmpty()) {
+        Backup newest = newestFirst.stream().filter(one -> one.name().equals(chosen)).findFirst().orElse(null);
+        Optional<Backup> own = newestFirst.stream().filter(one -> one.kind().fits(request.target())).findFirst();
+        if (newest == null || own.isEmpty() || newest.kind().fits(request.target())) {
             return;
         }
-        Backup newest = newestFirst.getFirst();
         // An EtcdCluster and its StatefulSet are the same etcd. A server behind a URL can claim any cluster ID.
         if (newest.kind() == URLS
                 || (newest.kind() != UNKNOWN

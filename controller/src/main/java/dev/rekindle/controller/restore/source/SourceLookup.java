@@ -1,5 +1,6 @@
 package dev.rekindle.controller.restore.source;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.rekindle.api.Condition;
@@ -8,11 +9,9 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.backup.SourceReport;
-import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.HashCheck;
 import dev.rekindle.api.restore.MissingIncrements;
 import dev.rekindle.api.restore.RestoreSource;
-import dev.rekindle.api.restore.RestoreTarget;
 import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.backup.DiscoveryLabels;
@@ -23,34 +22,49 @@ import dev.rekindle.controller.kube.PagedList;
 import dev.rekindle.controller.lineage.KnownRestores;
 import dev.rekindle.controller.restore.source.RequestedObject.Waivers;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.status.Problems;
 import dev.rekindle.objectstore.ObjectPrefix;
-import dev.rekindle.repository.catalogue.BackupState;
-import dev.rekindle.repository.catalogue.Catalogue;
+import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
-import dev.rekindle.repository.catalogue.CatalogueReader;
+import dev.rekindle.repository.catalogue.Listing;
+import dev.rekindle.repository.catalogue.StoredHistory;
 import dev.rekindle.repository.catalogue.SuspectMark;
-import dev.rekindle.repository.history.AlternatingClusters;
-import dev.rekindle.repository.history.BackupSummary;
-import dev.rekindle.repository.history.RestoredClusters;
-import dev.rekindle.repository.history.RevisionRegression;
+import dev.rekindle.repository.history.History;
+import dev.rekindle.repository.history.Observation;
+import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.repository.log.LogOutline;
+import dev.rekindle.repository.log.RestorableRun;
+import dev.rekindle.repository.select.Candidate;
+import dev.rekindle.repository.select.Chosen;
+import dev.rekindle.repository.select.Inventory;
+import dev.rekindle.repository.select.RefusalException;
+import dev.rekindle.repository.select.Repository;
+import dev.rekindle.repository.select.Rule;
+import dev.rekindle.repository.select.Selection;
+import dev.rekindle.repository.select.Selector;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Resolves a restore source to a stored object, through a namespace's EtcdBackups or a destination's catalogue. */
 final class SourceLookup {
 
-    private static final String OTHER_NAMESPACE_HINT =
+    static final String OTHER_NAMESPACE_HINT =
             "; for a backup of another namespace, use latest.namespace or source.object";
 
-    private static final int MAX_NAMED_SUSPECTS = 3;
+    static final Set<Rule> RULES = Set.of(Rule.REFUSE_DOUBTFUL_POINT, Rule.BELIEVE_MARKS);
     private static final String OTHER_BACKUP_HINT = "name the backup, or set latest.before";
     private static final Comparator<EtcdBackup> NEWEST_FIRST = Comparator.comparing(SourceLookup::completion)
             .thenComparing(backup -> backup.getMetadata().getName())
@@ -66,15 +80,11 @@ final class SourceLookup {
         this.pending = new PendingDiscovery(client, destinations);
     }
 
-    /** Adds a warning if it passes over a suspect backup. */
-    RequestedObject find(EtcdRestore restore, List<String> warnings) throws ProblemException, IOException {
-        RestoreSource source = restore.getSpec().source();
-        String namespace = restore.getMetadata().getNamespace();
+    /** Resolves {@code source.backup} or {@code source.object}. */
+    RequestedObject named(SourceRequest request) throws ProblemException {
+        RestoreSource source = request.source();
         if (source.backup() != null) {
-            return backup(namespace, source.backup());
-        }
-        if (source.latest() != null) {
-            return latest(source.latest(), namespace, restore.getSpec().target(), warnings);
+            return backup(request.namespace(), source.backup());
         }
         AdmissionPolicies.requireAccessChecked(client, "source.object");
         RestoreSource.ObjectReference object = Optional.ofNullable(source.object())
@@ -93,14 +103,11 @@ final class SourceLookup {
                                 || Boolean.TRUE.equals(object.replayIncrements())));
     }
 
-    /** Admission has checked that the author of the restore may read the backups of {@code latest.namespace}. */
-    private RequestedObject latest(
-            RestoreSource.Latest latest, String ownNamespace, RestoreTarget target, List<String> warnings)
-            throws ProblemException, IOException {
-        String namespace = requireNonNullElse(latest.namespace(), ownNamespace);
+    FoundSource latest(SourceRequest request, RestoreSource.Latest latest) throws ProblemException, IOException {
+        Instant before = requireNonNullElse(latest.before(), Instant.MAX);
         return latest.destination() == null
-                ? latestBackup(namespace, latest, target, warnings)
-                : latestObject(namespace, latest, latest.destination().name(), target, warnings);
+                ? latestBackup(request, latest, before)
+                : latestObject(request, latest.destination().name(), requireNonNull(latest.cluster()), before);
     }
 
     private RequestedObject backup(String namespace, RestoreSource.BackupReference reference) throws ProblemException {
@@ -147,108 +154,125 @@ final class SourceLookup {
                         condition.type().equals(Condition.READY) && condition.status() == ConditionStatus.TRUE);
     }
 
-    private RequestedObject latestBackup(
-            String namespace, RestoreSource.Latest latest, RestoreTarget target, List<String> warnings)
+    private FoundSource latestBackup(SourceRequest request, RestoreSource.Latest latest, Instant before)
             throws ProblemException {
-        String of =
-                latest.schedule() == null ? "cluster " + latest.cluster() : "EtcdBackupSchedule/" + latest.schedule();
+        String namespace = request.sourceNamespace();
         if (latest.schedule() == null) {
             pending.requireFinished(namespace); // undiscovered backups may make the latest ambiguous
         }
-        RestoredClusters restored = KnownRestores.in(client, namespace);
-        List<EtcdBackup> eligible = withoutSuspects(
-                eligible(namespace, latest, restored).sorted(NEWEST_FIRST).toList(),
-                SuspectBackups::isSuspect,
-                backup -> "EtcdBackup/" + backup.getMetadata().getName(),
-                warnings);
-        Optional<EtcdBackup> newest = eligible.stream().findFirst();
-        if (newest.isPresent()) {
-            ControlPlaneRefusal.check(newest.get());
+        Map<Observation, EtcdBackup> backups = new LinkedHashMap<>();
+        candidates(namespace, latest)
+                .filter(backup -> stored(backup).isPresent())
+                .sorted(NEWEST_FIRST)
+                .forEach(backup -> backups.put(KnownRestores.observe(backup), backup));
+        Optional<EtcdBackup> newest = backups.values().stream()
+                .filter(backup -> !isOfSurvivor(backup) && completion(backup).isBefore(before))
+                .findFirst();
+        String etcd = requireNonNullElse(
+                latest.cluster(), newest.map(backup -> backup.getStatus().cluster()).orElse(""));
+        if (newest.isEmpty()) {
+            pending.requireNewerRead(namespace, etcd, Instant.MIN, before);
+            throw new ProblemException(
+                    Reason.BACKUP_NOT_FOUND,
+                    "no EtcdBackup of "
+                            + (latest.schedule() == null ? "cluster " + etcd : "EtcdBackupSchedule/" + latest.schedule())
+                            + " in namespace " + namespace + " is complete"
+                            + (latest.before() == null ? "" : " before " + before)
+                            + "; name a backup or an object, or set latest.destination if the EtcdBackups are lost"
+                            + OTHER_NAMESPACE_HINT);
         }
-        Optional<String> cluster = Optional.ofNullable(latest.cluster())
-                .or(() -> newest.map(backup -> backup.getStatus().cluster()));
-        if (cluster.isPresent()) {
-            pending.requireNewerRead(
-                    namespace,
-                    cluster.get(),
-                    newest.map(SourceLookup::completion).orElse(Instant.MIN),
-                    latest.before());
+        ControlPlaneRefusal.check(newest.get());
+        var warnings = new ArrayList<String>();
+        Inventory inventory = inventory(request, etcd, backups, stored(newest.get()).orElseThrow(), warnings);
+        Function<Candidate, EtcdBackup> resource = one -> requireNonNull(backups.get(one.source()));
+        // The user who names a schedule has named its kind of source.
+        List<SourceKind.Backup> kinds = inventory.candidates().stream()
+                .filter(one -> latest.schedule() == null && one.time().isBefore(before))
+                .filter(one -> !inventory.history().isUndone(one.source()))
+                .map(resource)
+                .map(SourceKind::of)
+                .toList();
+        Set<Rule> rules = EnumSet.copyOf(RULES);
+        if (!DiscoveryLabels.isDiscovered(newest.get())) {
+            rules.add(Rule.ONE_ETCD);
         }
-        if (latest.schedule() == null) {
-            SourceKind.requireNewestToFit(eligible.stream().map(SourceKind::of).toList(), target, OTHER_BACKUP_HINT);
+        try {
+            Selection.Result result = Selection.select(inventory, new Selector.Latest(before), rules);
+            Candidate chosen = result.candidate();
+            pending.requireNewerRead(namespace, etcd, chosen.time(), before);
+            SourceKind.requireToFit(chosen.source().name(), kinds, request, OTHER_BACKUP_HINT);
+            warnings.addAll(0, result.warnings());
+            result.newerChanges().map(FoundSource::withAdvice).ifPresent(warnings::add);
+            return new FoundSource(
+                    stored(resource.apply(chosen)).orElseThrow(),
+                    Optional.empty(),
+                    inventory.history().highestRevision(),
+                    warnings);
+        } catch (RefusalException e) {
+            EtcdBackup refused = e.candidates().isEmpty() ? newest.get() : resource.apply(e.candidates().getLast());
+            SourceKind.requireToFit(SourceKind.of(refused).name(), kinds, request, OTHER_BACKUP_HINT);
+            throw Refusals.of(e, one -> select(request, resource.apply(one)), Refusals.accept(refused.getMetadata()));
         }
-        List<BackupSummary> taken =
-                eligible.stream().flatMap(backup -> taken(backup).stream()).toList();
-        requireUnambiguous(
-                taken,
-                newest.stream().allMatch(DiscoveryLabels::isDiscovered),
-                restored,
-                "of " + of,
-                "name the backup");
-        return newest.flatMap(SourceLookup::stored)
-                .orElseThrow(() -> new ProblemException(
-                        Reason.BACKUP_NOT_FOUND,
-                        "no EtcdBackup of " + of + " in namespace " + namespace + " is complete"
-                                + before(latest.before())
-                                + "; name a backup or an object, or set latest.destination if the EtcdBackups are lost"
-                                + OTHER_NAMESPACE_HINT));
     }
 
-    /**
-     * Fails if the newest backup may be the wrong one. After a total loss, a new and nearly empty etcd is backed up at
-     * once and becomes the latest. Someone who can write to the store can force the user to choose, but cannot choose
-     * for them.
-     *
-     * @param fromStore whether the newest backup was found in a store, to which another cluster may write too
-     * @param scope describes the backups for the message
-     */
-    static void requireUnambiguous(
-            List<BackupSummary> newestFirst, boolean fromStore, RestoredClusters restored, String scope, String advice)
+    private static String select(SourceRequest request, EtcdBackup backup) {
+        RequestedObject object = stored(backup).orElseThrow();
+        return request.sourceNamespace().equals(request.namespace())
+                ? Refusals.byName(backup.getMetadata().getName())
+                : Refusals.byObject(object.destination(), object.key());
+    }
+
+    /** Describes the EtcdBackups, and the history records and the change log beside the newest one. */
+    private Inventory inventory(
+            SourceRequest request,
+            String etcd,
+            Map<Observation, EtcdBackup> backups,
+            RequestedObject newest,
+            List<String> warnings)
             throws ProblemException {
-        String latest = "the latest backup " + scope;
-        Optional<AlternatingClusters> two = fromStore ? AlternatingClusters.ofNewest(newestFirst) : Optional.empty();
-        if (two.isPresent()) {
-            throw new ProblemException(
-                    Reason.FOREIGN_CLUSTER,
-                    latest + " is ambiguous: " + two.get().explanation() + "; " + advice);
+        var records = new ArrayList<>(KnownRestores.in(client, request.sourceNamespace(), etcd));
+        ObjectPrefix directory = BackupKeys.directoryOf(newest.objectKey());
+        List<Observation> timelines = List.of();
+        try (OpenDestination open = destinations.open(newest.destination(), request.namespace());
+                var _ = destinations.acquirePermit(open)) {
+            StoredHistory stored = StoredHistory.read(
+                    open.store(), Listing.all(open.store(), BackupKeys.historyOf(directory)), open.verifier());
+            records.addAll(stored.records());
+            stored.ignored().stream().limit(1).forEach(one -> warnings.add("ignored history records, such as " + one));
+            timelines = LogOutline.read(new ChangeLog(open.store(), directory, open.verifier(), List.of()));
+        } catch (ProblemException | IOException e) {
+            // The restore of an EtcdBackup needs no right to list, but it waits for its turn.
+            ProblemException problem = Problems.of(e, Reason.OBJECT_NOT_FOUND);
+            if (problem.reason().meaning() == Reason.Meaning.PROGRESS) {
+                throw problem;
+            }
+            warnings.add("destination " + newest.destination()
+                    + " could not be checked for undone restores and for a change log (" + problem.reason() + ")");
         }
-        Optional<RevisionRegression> regression = restored.regression(newestFirst);
-        if (regression.isPresent()) {
-            throw new ProblemException(
-                    Reason.BAD_REQUEST,
-                    latest + " may not be the one that you mean: "
-                            + regression.get().explanation() + "; " + advice
-                            + olderCommand(regression.get().before()));
-        }
-    }
-
-    private static String olderCommand(BackupSummary older) {
-        String kind = "EtcdBackup/";
-        return older.name().startsWith(kind)
-                ? ". For the older one: kubectl rekindle restore "
-                        + older.name().substring(kind.length()) + " --into ETCD"
-                : "";
-    }
-
-    /** Returns empty if the status lacks the cluster or the completion time. */
-    private static Optional<BackupSummary> taken(EtcdBackup backup) {
-        EtcdBackupStatus status = backup.getStatus();
-        return status.source() == null || status.completionTime() == null
-                ? Optional.empty()
-                : Optional.of(new BackupSummary(
-                        "EtcdBackup/" + backup.getMetadata().getName(),
-                        status.source().clusterId(),
-                        status.snapshot() == null ? 0 : status.snapshot().revision(),
-                        status.startTime() == null ? status.completionTime() : status.startTime(),
-                        status.completionTime()));
-    }
-
-    /** Returns the usable backups. Backups of a restore that was later rolled back are not part of etcd's history. */
-    private Stream<EtcdBackup> eligible(String namespace, RestoreSource.Latest latest, RestoredClusters restored) {
-        return candidates(namespace, latest)
-                .filter(backup -> stored(backup).isPresent() && !isOfSurvivor(backup))
-                .filter(backup -> taken(backup).stream().noneMatch(restored::isRolledBack))
-                .filter(backup -> isBefore(completion(backup), latest.before()));
+        var observations = new ArrayList<>(timelines);
+        var candidates = new ArrayList<Candidate>();
+        var unusable = new ArrayList<Inventory.Unusable>();
+        backups.forEach((seen, backup) -> {
+            // The start time includes the wait in the queue, so it does not tell which backup is newer.
+            Instant time = completion(backup);
+            if (isOfSurvivor(backup)) {
+                unusable.add(new Inventory.Unusable(seen.name(), time, "it was saved without a quorum", false));
+                return;
+            }
+            observations.add(seen);
+            if (SuspectBackups.isSuspect(backup)) {
+                unusable.add(new Inventory.Unusable(seen.name(), time, "suspect: " + SuspectMark.REASON, true));
+            } else {
+                var moment = new RestorableRun.Moment(seen.lastRevision(), time, Optional.empty());
+                candidates.add(new Candidate(seen, Optional.empty(), moment, false));
+            }
+        });
+        return new Inventory(
+                "the list of EtcdBackups of " + etcd,
+                new History(observations, records),
+                candidates,
+                unusable,
+                List.of(new Inventory.Log(directory.value(), timelines, List.of(), Optional.empty())));
     }
 
     /** A backup without a quorum may lack the newest data, so the user must name it explicitly. */
@@ -275,74 +299,51 @@ final class SourceLookup {
                 .orElse(Instant.EPOCH);
     }
 
-    private RequestedObject latestObject(
-            String namespace,
-            RestoreSource.Latest latest,
-            String destination,
-            RestoreTarget target,
-            List<String> warnings)
+    private FoundSource latestObject(SourceRequest request, String destination, String etcd, Instant before)
             throws ProblemException, IOException {
-        var prefix = new ObjectPrefix(namespace + "/" + latest.cluster() + "/");
-        try (OpenDestination open = destinations.open(destination, namespace);
+        try (OpenDestination open = destinations.open(destination, request.sourceNamespace());
                 var _ = destinations.acquirePermit(open)) {
-            Catalogue catalogue = new CatalogueReader(open.store(), open.verifier()).read(prefix);
-            RestoredClusters restored = KnownRestores.in(client, namespace);
-            Predicate<CatalogueEntry> isSuspect = entry -> entry.state() instanceof BackupState.Suspect;
-            List<CatalogueEntry> found = catalogue.entries().stream()
-                    .filter(isSuspect.or(CatalogueEntry::verified))
-                    .filter(entry ->
-                            CatalogueEntry.summarize(List.of(entry)).stream().noneMatch(restored::isRolledBack))
-                    .filter(entry -> isBefore(finished(entry), latest.before()))
-                    .toList();
-            List<CatalogueEntry> eligible =
-                    withoutSuspects(found, isSuspect, entry -> entry.key().value(), warnings);
-            catalogue.requireNewerChecked(
-                    eligible.stream().findFirst(), requireNonNullElse(latest.before(), Instant.MAX));
-            SourceKind.requireNewestToFit(
-                    eligible.stream().flatMap(SourceKind::of).toList(), target, OTHER_BACKUP_HINT);
-            String scope = "below " + prefix + " of destination " + destination;
-            requireUnambiguous(CatalogueEntry.summarize(eligible), true, restored, scope, "name the object");
-            return eligible.stream()
-                    .findFirst()
-                    .map(entry -> RequestedObject.of(destination, entry))
-                    .orElseThrow(() -> new ProblemException(
-                            Reason.BACKUP_NOT_FOUND,
-                            "destination " + destination + " has no complete and trusted backup below " + prefix
-                                    + before(latest.before()) + " ("
-                                    + catalogue.entries().size()
-                                    + " other entries found)" + OTHER_NAMESPACE_HINT));
+            var warnings = new ArrayList<String>();
+            Repository repository = repository(open, request.sourceNamespace(), etcd, warnings);
+            List<SourceKind.Backup> kinds = SourceKind.of(repository.catalogue(), before);
+            try {
+                Chosen chosen = repository.resolve(new Selector.Latest(before), RULES);
+                SourceKind.requireToFit(chosen.backup().key().value(), kinds, request, OTHER_BACKUP_HINT);
+                return FoundSource.of(destination, chosen, warnings);
+            } catch (RefusalException e) {
+                if (!e.candidates().isEmpty()) {
+                    SourceKind.requireToFit(e.candidates().getLast().source().name(), kinds, request, OTHER_BACKUP_HINT);
+                }
+                throw Refusals.of(
+                        e, one -> byTime(repository, one).orElse(Refusals.byObject(destination, one.source().name())));
+            }
         }
     }
 
-    private static <T> List<T> withoutSuspects(
-            List<T> newestFirst, Predicate<T> isSuspect, Function<T, String> name, List<String> warnings)
-            throws ProblemException {
-        List<T> others = newestFirst.stream().filter(isSuspect.negate()).toList();
-        newestFirst.stream()
-                .takeWhile(isSuspect)
-                .limit(MAX_NAMED_SUSPECTS)
-                .map(name)
-                .map(SuspectMark::passedOver)
-                .forEach(warnings::add);
-        if (others.isEmpty() && !newestFirst.isEmpty()) {
-            throw new ProblemException(
-                    Reason.DIGEST_MISMATCH,
-                    warnings.getFirst() + "; no good backup is left, so take one, or restore a copy");
+    /** Returns a limit that selects a backup, if there is one. Unlike a key, it needs no right to read the whole destination. */
+    private static Optional<String> byTime(Repository repository, Candidate backup) {
+        Instant before = backup.source().to().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+        try {
+            return Optional.of(repository.resolve(new Selector.Latest(before), RULES))
+                    .filter(chosen -> chosen.backup().key().value().equals(backup.source().name()))
+                    .map(_ -> "latest.before: " + before + " (--before " + before + ")");
+        } catch (IOException _) {
+            return Optional.empty();
         }
-        return others;
     }
 
-    private static Instant finished(CatalogueEntry entry) {
-        return entry.state() instanceof BackupState.Complete(var manifest)
-                ? manifest.time().finished()
-                : entry.time();
-    }
-
-    static boolean isBefore(Instant completed, @Nullable Instant limit) {
-        return limit == null || completed.isBefore(limit);
-    }
-
-    private static String before(@Nullable Instant limit) {
-        return limit == null ? "" : " before " + limit;
+    /** Lists one etcd's directory. A backup of another namespace keeps its valid signature if someone puts it there. */
+    Repository repository(OpenDestination open, String namespace, String etcd, List<String> warnings) throws IOException {
+        Predicate<CatalogueEntry> isOwn = entry -> entry.state()
+                .readManifest()
+                .flatMap(manifest -> manifest.backup().namespace())
+                .orElse(namespace)
+                .equals(namespace);
+        var repository = new Repository(open.store(), new ObjectPrefix(namespace + "/" + etcd + "/"), open.verifier(), List.of());
+        repository.catalogue().entries().stream()
+                .filter(isOwn.negate())
+                .limit(1)
+                .forEach(entry -> warnings.add("skipped backups of other namespaces, such as " + entry.key()));
+        return repository.only(isOwn).knowing(KnownRestores.in(client, namespace, etcd));
     }
 }

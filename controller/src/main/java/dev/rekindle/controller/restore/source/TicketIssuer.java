@@ -4,10 +4,9 @@ import dev.rekindle.api.EtcdAuth;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.backup.StoredObjectReport;
-import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.ExistingData;
 import dev.rekindle.api.restore.HashCheck;
+import dev.rekindle.api.restore.RestoreTarget;
 import dev.rekindle.common.ticket.TicketContent;
 import dev.rekindle.common.ticket.TicketFile;
 import dev.rekindle.controller.destination.OpenDestination;
@@ -46,7 +45,7 @@ final class TicketIssuer {
     }
 
     /** Issues a ticket that is valid for at most the given time. */
-    IssuedTicket issue(EtcdRestore restore, PinnedSnapshot pinned, OpenDestination destination, Duration lifetime)
+    IssuedTicket issue(SourceRequest request, PinnedSnapshot pinned, OpenDestination destination, Duration lifetime)
             throws ProblemException, IOException {
         Optional<Manifest> manifest = new ChosenManifest(destination, pinned.object(), pinned.snapshot()).read();
         var values = new TicketContent();
@@ -64,7 +63,7 @@ final class TicketIssuer {
                 pinned.existingData() == ExistingData.ARCHIVE ? TicketFile.ARCHIVE : TicketFile.REFUSE);
         values.put(TicketFile.BUMP_REVISION, pinned.bump());
         values.put(TicketFile.CLUSTER_TOKEN, pinned.token());
-        values.putAll(passwordReset(restore, pinned));
+        values.putAll(passwordReset(request, pinned));
         return new IssuedTicket(
                 values.files(),
                 ticket.expires()
@@ -105,19 +104,19 @@ final class TicketIssuer {
     }
 
     /** Returns the ticket files that reset a user's password in the restored data; empty without a reset. */
-    private TicketContent passwordReset(EtcdRestore restore, PinnedSnapshot pinned) throws ProblemException {
-        EtcdAuth auth = restore.getSpec().target().auth();
+    private TicketContent passwordReset(SourceRequest request, PinnedSnapshot pinned) throws ProblemException {
+        EtcdAuth auth = request.target().map(RestoreTarget::auth).orElse(null);
         if (auth == null
                 || !Boolean.TRUE.equals(auth.reset())
                 || Boolean.FALSE.equals(pinned.snapshot().authEnabled())) {
             return new TicketContent();
         }
-        Optional<TicketContent> earlier = previousLogin(restore, pinned);
+        Optional<TicketContent> earlier = previousLogin(request, pinned);
         if (earlier.isPresent()) {
             return earlier.get();
         }
         Login login = EtcdLogins.of(secrets.secret(
-                restore.getMetadata().getNamespace(), auth.secret().name()));
+                request.namespace(), auth.secret().name()));
         return login(login.user(), EtcdPassword.hash(login.password(), pinned.token()));
     }
 
@@ -125,10 +124,10 @@ final class TicketIssuer {
      * Returns the login from the previous ticket, which some members may already have. etcd does not compare users
      * between members, so a changed Secret would leave them with different passwords.
      */
-    private Optional<TicketContent> previousLogin(EtcdRestore restore, PinnedSnapshot pinned) {
+    private Optional<TicketContent> previousLogin(SourceRequest request, PinnedSnapshot pinned) {
         Secret ticket = client.secrets()
-                .inNamespace(restore.getMetadata().getNamespace())
-                .withName(restore.getMetadata().getName() + "-ticket")
+                .inNamespace(request.namespace())
+                .withName(request.name() + "-ticket")
                 .get();
         if (ticket == null) {
             return Optional.empty();
@@ -166,28 +165,25 @@ final class TicketIssuer {
             ExistingData existingData,
             boolean withoutHash) {
 
-        static PinnedSnapshot of(EtcdRestore restore) throws ProblemException {
-            EtcdRestoreStatus status = require(restore.getStatus(), "status");
-            StoredObjectReport object = require(status.object(), "status.object");
+        static PinnedSnapshot of(SourceRequest request, long bump, ExistingData existingData) throws ProblemException {
+            StoredObjectReport object = require(request.object(), "status.object");
             return new PinnedSnapshot(
                     object,
                     new ObjectVersion(require(object.version(), "status.object.version")),
-                    require(status.snapshot(), "status.snapshot"),
-                    require(status.token(), "status.token"),
-                    require(
-                            require(status.aftermath(), "status.aftermath").revisionBump(),
-                            "status.aftermath.revisionBump"),
-                    restore.getSpec().existingData(),
-                    Optional.ofNullable(restore.getSpec().source().object())
+                    require(request.snapshot(), "status.snapshot"),
+                    require(request.token(), "status.token"),
+                    bump,
+                    existingData,
+                    Optional.ofNullable(request.source().object())
                             .filter(named -> named.hashCheck() == HashCheck.SKIP)
                             .isPresent());
         }
 
-        private static <T> T require(@Nullable T value, String field) throws ProblemException {
+        static <T> T require(@Nullable T value, String field) throws ProblemException {
             if (value == null) {
                 throw new ProblemException(
                         Reason.INTERNAL,
-                        field + " is missing, so it is unknown what to restore; create another EtcdRestore");
+                        field + " is missing, so it is unknown what to restore; create another EtcdRestore or drill");
             }
             return value;
         }

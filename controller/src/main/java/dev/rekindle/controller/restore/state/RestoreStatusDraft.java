@@ -149,11 +149,12 @@ public final class RestoreStatusDraft {
         status.object(object).snapshot(snapshot).token(token);
     }
 
-    /** Puts a warning before those of the preflight. */
+    /** Puts a warning before those of the preflight, and does not repeat it. */
     public void warn(String warning) {
         PreflightReport report = Objects.requireNonNull(status.preflight());
         List<String> warnings = Stream.concat(
                         Stream.of(StatusText.truncate(warning, MAX_WARNING_LENGTH)), report.warnings().stream())
+                .distinct()
                 .limit(MAX_WARNINGS)
                 .toList();
         status.preflight(

@@ -51,14 +51,7 @@ public record MemberContents(long startRevision) {
      * revision itself, which after a revision bump is the latest until the first write.
      */
     public static Hash callHashKv(EtcdConnection etcd, long revision) throws EtcdException {
-        try {
-            return hashOf(etcd.maintenance().hashKv(revision, TIMEOUT));
-        } catch (EtcdException e) {
-            if (e.kind() == EtcdException.Kind.COMPACTED) {
-                return hashOf(etcd.maintenance().hashKv(0, TIMEOUT));
-            }
-            throw e;
-        }
+        return hashOf(etcd.maintenance().hashKvOrLatest(revision, TIMEOUT));
     }
 
     private static MemberScan scan(EtcdConnection etcd) {

@@ -212,6 +212,7 @@ class DrillRunsIT {
                 "checks: [{key: k5, matches: '^$'}, {prefix: k, minKeys: 3}, {key: k6}, {key: k5, matches: x}, {key: k5, matches: '('}, {prefix: z}]");
         awaitReason(drill, "WaitingForBackup");
         replays.record();
+        EtcdBackup damaged = fixture.backup("damaged", "etcd", replays.damagedBase(), PreflightFixture.BACKUP_TIME);
         until(() -> !replays.jobs().isEmpty());
         replays.run(replays.jobs().getFirst());
         assertThat(replays.builtKeys()).isNotEmpty();
@@ -224,6 +225,8 @@ class DrillRunsIT {
                 .hasSize(14)
                 .filteredOn(step -> step.result() != DrillResult.PASSED)
                 .hasSize(4);
+        assertThat(run.steps().get(1).message()).contains("is damaged, so the snapshot was built from " + run.backup());
+        assertThat(SuspectBackups.isSuspect(admin.resource(damaged).get())).isTrue();
         assertThat(replays.jobs()).isEmpty();
         assertThat(replays.builtKeys()).isEmpty();
     }

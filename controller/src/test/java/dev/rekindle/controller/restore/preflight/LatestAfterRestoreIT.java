@@ -19,6 +19,8 @@ import dev.rekindle.testing.kubernetes.TestNamespace;
 import dev.rekindle.testing.store.ObjectStore;
 import dev.rekindle.testing.store.S3Bucket;
 import dev.rekindle.testing.store.StoreServer;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -71,6 +73,26 @@ class LatestAfterRestoreIT {
 
         String newest = backup("fourth", "cafe", 950, 9000);
         assertThat(chosen("later", LATEST)).isEqualTo(newest);
+    }
+
+    @Test
+    void takesEmptiedEtcdOnceItIsAccepted() throws ProblemException {
+        String emptied = backup("third", "cafe", 3, 7200);
+        assertThatExceptionOfType(ProblemException.class)
+                .isThrownBy(() -> chosen("in-doubt", LATEST))
+                .withMessageContainingAll(
+                        "source: {backup: {name: second}}",
+                        "annotate etcdbackups.rekindle.dev third -n " + fixture.namespace() + " rekindle.dev/accept=true");
+
+        fixture.admin()
+                .resources(EtcdBackup.class)
+                .inNamespace(fixture.namespace())
+                .withName("third")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"annotations\":{\"rekindle.dev/accept\":\"true\"}}}");
+
+        assertThat(chosen("at-once", LATEST)).isEqualTo(emptied);
+        String later = backup("fourth", "cafe", 9, 9000);
+        assertThat(chosen("later", LATEST)).isEqualTo(later);
     }
 
     private String chosen(String name, String source) throws ProblemException {

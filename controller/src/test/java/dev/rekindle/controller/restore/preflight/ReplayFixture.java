@@ -21,6 +21,7 @@ import dev.rekindle.repository.log.SegmentHeader;
 import dev.rekindle.repository.log.SegmentId;
 import dev.rekindle.repository.log.StoredSegment;
 import dev.rekindle.repository.log.TimeMark;
+import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.PreparedSnapshot;
@@ -88,6 +89,21 @@ final class ReplayFixture implements AutoCloseable {
             append(PreflightFixture.BACKUP_TIME.plusSeconds(10L * i));
         }
         return base;
+    }
+
+    /** Stores a newer base whose damage only a reader of its bytes finds. */
+    StoredObjectReport damagedBase() {
+        Instant time = PreflightFixture.BACKUP_TIME.plusSeconds(3);
+        return fixture.storeSnapshot("etcd", "damaged", SNAPSHOT, one -> new Manifest(
+                one.format(),
+                new Manifest.StoredBytes(
+                        one.object().key(), one.object().version(), one.object().size(), "0".repeat(64), one.object().checksum()),
+                one.encoding(),
+                one.snapshot(),
+                one.source(),
+                one.backup(),
+                new Manifest.Times(time, time, 0),
+                one.tool()));
     }
 
     /** Stores a segment with one more key. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rekindle.api.Reason;
+import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.restore.EtcdRestore;
@@ -200,6 +201,21 @@ class ReplayIT {
         delete(restore);
     }
 
+    @Test
+    void buildsFromOlderBaseIfNewerIsDamaged() throws Exception {
+        StoredObjectReport good = replays.record();
+        StoredObjectReport damaged = replays.damagedBase();
+        replays.startController();
+        EtcdRestore restore = restore(point(""), "");
+
+        assertRestores(restore, 3, 1_000_000_005);
+
+        EtcdRestoreStatus status = replays.await(restore, _ -> true).getStatus();
+        assertThat(requireNonNull(status.replay()).base()).isEqualTo(good.key());
+        assertThat(requireNonNull(status.preflight()).warnings()).anyMatch(one -> one.startsWith(damaged.key() + " is damaged"));
+        delete(restore);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void failsUntouchedIfRetentionIsFaster(boolean deletesBase) throws Exception {
@@ -245,9 +261,9 @@ class ReplayIT {
     @Test
     void resolvesRecentTimesAndNamesNearestOnes() throws Exception {
         replays.record();
-        assertRefused(point("time: '2026-11-27T03:15:00Z'"), Reason.BAD_REQUEST, "nearest time, 2026-11-27T03:16:00Z");
+        assertRefused(point("time: '2026-11-27T03:15:00Z'"), Reason.BAD_REQUEST, "nearest recorded time is 2026-11-27T03:16:00Z");
         String later = point("time: '2026-11-27T03:18:00Z'");
-        assertRefused(later, Reason.BAD_REQUEST, "nearest time, 2026-11-27T03:16:30Z");
+        assertRefused(later, Reason.BAD_REQUEST, "last recorded time, 2026-11-27T03:16:30Z");
         var quiet = Optional.of(new ChosenSnapshot.EtcdState(PreflightFixture.CLUSTER_ID, 5));
         assertThat(fixture.sources().choose(restore(later, ""), quiet).warnings())
                 .anyMatch(one -> one.contains("no write since"));
@@ -282,6 +298,10 @@ class ReplayIT {
         ChosenSnapshot latest = choose("latest: {cluster: etcd}");
         assertThat(latest.snapshot().revision()).isEqualTo(ReplayFixture.BASE_REVISION);
         assertThat(latest.warnings()).anyMatch(one -> one.contains("source.pointInTime"));
+
+        EtcdBackup newer = fixture.backup("newer", "etcd", latest.object(), PreflightFixture.BACKUP_TIME.plusSeconds(60));
+        fixture.patch(newer, "{\"snapshot\":{\"size\":1,\"sha256\":\"a\",\"totalKeys\":1,\"revision\":5}}");
+        assertThat(choose("latest: {cluster: etcd}").warnings()).noneMatch(one -> one.contains("change log"));
     }
 
     @Core

@@ -15,6 +15,7 @@ import dev.rekindle.controller.backup.DiscoveryLabels;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.repository.manifest.ControlPlane;
+import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.PreparedSnapshot;
@@ -113,6 +114,21 @@ class SnapshotSourcesIT {
                         .object()
                         .key())
                 .isEqualTo(stored.key());
+    }
+
+    @Test
+    void ignoresMisplacedBackups() {
+        StoredObjectReport own = fixture.storeSnapshot("other", "nightly", SNAPSHOT, UnaryOperator.identity());
+        for (String key : List.of(own.key(), String.valueOf(own.manifestKey()))) {
+            put(fixture.namespace() + "/etcd/" + key, bucket.server().requests().get(bucket.name(), key));
+        }
+        var shop = new Manifest.Subject(
+                Optional.of("theirs"), Optional.of("shop"), Optional.of("u"), Optional.of("etcd"), Optional.empty());
+        fixture.storeSnapshot("etcd", "theirs", SNAPSHOT, one -> new Manifest(
+                one.format(), one.object(), one.encoding(), one.snapshot(), one.source(), shop, one.time(), one.tool()));
+
+        assertThat(refusalOf("misplaced", "{latest: {cluster: etcd, destination: {name: " + fixture.namespace() + "}}}"))
+                .isEqualTo(Reason.BACKUP_NOT_FOUND);
     }
 
     @Test
@@ -347,9 +363,9 @@ class SnapshotSourcesIT {
                 stored.encrypted());
     }
 
-    private void discovered(String name, StoredObjectReport object, int second, String clusterId) {
+    private void discovered(String name, StoredObjectReport object, int minute, String clusterId) {
         EtcdBackup backup =
-                fixture.backup(name, "etcd", object, PreflightFixture.BACKUP_TIME.plusSeconds(second), clusterId);
+                fixture.backup(name, "etcd", object, PreflightFixture.BACKUP_TIME.plusSeconds(60L * minute), clusterId);
         fixture.markDiscovered(backup);
     }
 

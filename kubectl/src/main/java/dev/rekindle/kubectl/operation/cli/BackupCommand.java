@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.rekindle.api.backup.ControlPlaneNodes;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.common.names.ControlPlaneNames;
+import dev.rekindle.common.names.MetadataKeys;
 import dev.rekindle.kubectl.cluster.EtcdRef;
 import dev.rekindle.kubectl.operation.BackupRequest;
 import dev.rekindle.kubectl.operation.ControlPlane;
@@ -14,6 +15,7 @@ import dev.rekindle.kubectl.terminal.Invocation;
 import dev.rekindle.kubectl.terminal.Subcommand;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,6 +65,11 @@ public final class BackupCommand implements Subcommand {
             description = "For control-plane: the node that takes the backup. Default: any.")
     private @Nullable String node;
 
+    @Option(
+            names = "--accept",
+            description = "This state is intended, as after emptying etcd on purpose: --latest takes it and later ones.")
+    private boolean accept;
+
     @Mixin
     private DryRunOption dryRun;
 
@@ -77,6 +84,7 @@ public final class BackupCommand implements Subcommand {
         if (etcd.equals(ControlPlaneNames.ETCD)) {
             CommandContext.reject(
                     spec, "does not apply to control-plane, whose schedule names the copies", "--copy-to");
+            CommandContext.reject(spec, "does not apply to control-plane, whose nodes keep its history", "--accept");
             CommandContext context = CommandContext.openControlPlane(invocation, spec, !dryRun.isClient());
             if (node != null && !dryRun.isClient()) {
                 ControlPlane.checkNode(context.namespace(), node);
@@ -102,6 +110,9 @@ public final class BackupCommand implements Subcommand {
                 context.namespace().name(),
                 requireNonNullElse(name, ResourceNames.generate(etcdName, Instant.now())),
                 survivor);
+        if (accept) {
+            wanted.getMetadata().setAnnotations(Map.of(MetadataKeys.ACCEPT_ANNOTATION, "true"));
+        }
         EtcdBackup backup = dryRun.isClient() ? wanted : context.namespace().create(wanted, dryRun.isSet());
         if (dryRun.isSet()) {
             context.preview(wanted);

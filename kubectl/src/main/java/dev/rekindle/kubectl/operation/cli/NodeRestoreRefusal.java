@@ -16,7 +16,7 @@ final class NodeRestoreRefusal {
 
     static PluginException of(Invocation invocation, RestoreSourceOptions sources, String why) {
         Optional<String> name = sources.backupName();
-        Instant before = sources.before().orElse(Instant.MAX);
+        Optional<Instant> before = sources.before(invocation.console());
         var lines = new ArrayList<>(List.of(why + "; nothing was changed."));
         List<BackupSummary> backups = List.of();
         String lack = "no verified backup of the control plane matches";
@@ -29,20 +29,17 @@ final class NodeRestoreRefusal {
         Optional<TypedPoint> point = sources.point(invocation.console());
         var commands = point.isPresent()
                 ? NodeRestoreCommands.at(point.get().flags())
-                : NodeRestoreCommands.of(
-                        backups.stream()
-                                .filter(backup -> !backup.time().isAfter(before))
-                                .toList(),
-                        name);
+                : NodeRestoreCommands.of(backups, name, before);
         lines.add("Start on one node, as root. It asks first, and prints the command with --join for the others.");
         commands.choices()
-                .forEach(choice -> lines.add("  on " + choice.node() + ", back to "
+                .forEach(choice -> lines.add("  on " + choice.node() + ", which has a backup from "
                         + choice.backup().time() + ":\n    " + choice.command()));
         if (commands.atPoint().isPresent()) {
             lines.add("  on a node that has recorded that moment (see kubectl rekindle status):\n    "
                     + commands.atPoint().get());
         } else if (commands.choices().isEmpty()) {
-            lines.add("  on any node, back to its newest backup (" + lack + "):\n    " + NodeRestoreCommands.LATEST);
+            lines.add("  on any node, back to its newest backup (" + lack + "):\n    " + NodeRestoreCommands.LATEST
+                    + before.map(time -> " --before " + time).orElse(""));
         }
         lines.add(
                 "  on an empty machine, " + (point.isPresent() ? "from the copied changes" : "back to the newest copy")

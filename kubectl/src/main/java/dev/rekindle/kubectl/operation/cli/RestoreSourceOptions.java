@@ -20,9 +20,7 @@ import dev.rekindle.kubectl.operation.ResourceRef;
 import dev.rekindle.kubectl.operation.TypedPoint;
 import dev.rekindle.kubectl.terminal.Console;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -44,20 +42,20 @@ final class RestoreSourceOptions {
     @Option(
             names = "--before",
             paramLabel = "TIME",
-            description = "With --latest: ignore backups after this time, such as 2026-11-27T03:00:00Z.")
+            description = "Instead of BACKUP: the newest one that was complete before this time, written as for --at.")
     private @Nullable String before;
 
     @Option(
             names = "--of",
             paramLabel = "[NAMESPACE/]NAME",
-            description = "With --latest or --at: the etcd that was backed up. Default: the target.")
+            description = "Without BACKUP: the etcd that was backed up. Default: the target.")
     private @Nullable String origin;
 
     @Option(
             names = "--from",
             paramLabel = "DESTINATION",
             description =
-                    "Read the backup's copy there. With --latest or --at: search that store, which works after the cluster was lost.")
+                    "Read the backup's copy there. Without BACKUP: search that store, which works after the cluster was lost.")
     private @Nullable String from;
 
     @Option(
@@ -109,8 +107,15 @@ final class RestoreSourceOptions {
                 .map(text -> ResourceRef.nameOf(text, EtcdBackup.class));
     }
 
-    Optional<Instant> before() {
-        return Optional.ofNullable(before).map(RestoreSourceOptions::parseTime);
+    /** Returns the limit of the backups, if one is given, and echoes it. */
+    Optional<Instant> before(Console console) {
+        if (before == null) {
+            return Optional.empty();
+        }
+        ZoneId zone = ZoneId.systemDefault();
+        Instant time = TypedPoint.parseTime(before, zone, HELP);
+        console.progress("--before is " + TimeParser.echo(time, zone) + " (" + time + ").");
+        return Optional.of(time);
     }
 
     boolean isOfControlPlane(NamespaceClient namespace) {
@@ -147,9 +152,10 @@ final class RestoreSourceOptions {
                             MissingIncrements.REFUSE,
                             true));
         }
+        latest |= before != null && backup == null;
         if (point.isEmpty() && latest == (backup != null)) {
             throw PluginException.usage(
-                    "give either the name of a backup or --latest, or a time with --at",
+                    "give either the name of a backup or --latest, or a time with --at or --before",
                     context.namespace().command("list"));
         }
         if (backup != null) {
@@ -170,7 +176,7 @@ final class RestoreSourceOptions {
         return new RestoreSource(
                 null,
                 new RestoreSource.Latest(
-                        null, etcd.substring(slash + 1), store, before == null ? null : parseTime(before), namespace),
+                        null, etcd.substring(slash + 1), store, before(context.console()).orElse(null), namespace),
                 null);
     }
 
@@ -186,24 +192,17 @@ final class RestoreSourceOptions {
                     "--timeline");
         }
         if (pinned.latest() != null) {
-            return context.repeat("--before " + pinned.latest().before() + " " + added, "--dry-run", "--before");
+            return context.repeat("--before " + pinned.latest().before() + " " + added, "--dry-run", "--before", "--at");
         }
-        return latest
+        return backup == null
                 ? context.repeat(
                         requireNonNull(pinned.backup()).name() + " " + added,
                         "--dry-run",
                         "--latest",
                         "--before",
+                        "--at",
                         "--of",
                         "--from")
                 : context.repeat(added, "--dry-run");
-    }
-
-    private static Instant parseTime(String text) {
-        try {
-            return OffsetDateTime.parse(text).toInstant();
-        } catch (DateTimeParseException _) {
-            throw PluginException.usage("'" + text + "' is not a time with a zone, such as 2026-11-27T03:00:00Z", HELP);
-        }
     }
 }

@@ -95,7 +95,7 @@ class ConsoleControlPlaneIT {
         assertThat(tab.text("main")).contains("On m1", "On m3", "--join", "--recovery-file FILE --latest");
         assertThat(tab.press("Copy the command for m2").clipboard())
                 .isEqualTo(
-                        "/var/lib/rekindle/.rekindle-bin/rekindle node restore --from /var/lib/rekindle/backup-2.db");
+                        "/var/lib/rekindle/.rekindle-bin/rekindle node restore --latest");
 
         assertThat(tab.open(PAGE).follow("control-plane-m3-1").text("#facts")).contains("backup-1.files.tar.gz on m3");
         assertThat(tab.expand("Bring back a part").text("#recover"))

@@ -298,6 +298,7 @@ class ConsoleIT {
         try (PeerOperator _ = PeerOperator.start(client, namespace, OwnerLayout.STATEFUL_SET)) {
             tab.follow(ETCD)
                     .follow("Restore")
+                    .choose("A backup")
                     .select("backup", "before-the-accident")
                     .choose("A new EtcdCluster");
             tab.type("newName", "copy")
