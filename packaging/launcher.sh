@@ -69,7 +69,7 @@ tune_for_command() { # ARGUMENT...
   while [ $# -gt 0 ]; do
     case "$1 ${2:-} ${3:-}" in
       'backup '* | 'keep '* | 'node '* | 'drill '* | 'recover '* | 'snapshot save '*) rekindle_cache=rekindle-backup ;;
-      'restore '* | 'verify '* | 'list '* | 'log '* | 'prune '* | 'copy '* | 'probe '* | 'snapshot '*://*) rekindle_cache=rekindle-store ;;
+      'restore '* | 'verify '* | 'list '* | 'log '* | 'prune '* | 'accept '* | 'copy '* | 'probe '* | 'snapshot '*://*) rekindle_cache=rekindle-store ;;
       'snapshot '* | 'archive '*) ;;
       *) shift && continue ;;
     esac

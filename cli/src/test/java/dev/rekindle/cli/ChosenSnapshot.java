@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rekindle.node.controlplane.EncryptionConfig;
 import dev.rekindle.recovery.source.OpenedSnapshot;
-import dev.rekindle.recovery.source.SnapshotChoice;
 import dev.rekindle.source.Caller;
 import dev.rekindle.source.failure.ErrorReports;
+import dev.rekindle.source.flags.RecoverFlags;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,10 +41,9 @@ public record ChosenSnapshot(
     public static ChosenSnapshot once(Object... flags) throws Exception {
         Path scratch = Files.createTempDirectory(Path.of("target"), "scratch");
         var user = new User(Map.of("TMPDIR", scratch.toString()), new StringBuilder());
-        try (OpenedSnapshot snapshot = CommandLine.populateCommand(
-                        new SnapshotChoice(),
-                        Stream.of(flags).map(String::valueOf).toArray(String[]::new))
-                .open(user)) {
+        try (OpenedSnapshot snapshot = OpenedSnapshot.open(CommandLine.populateCommand(
+                        new RecoverFlags(),
+                        Stream.of(flags).map(String::valueOf).toArray(String[]::new)), user)) {
             assertThat(scratch).isEmptyDirectory();
             return new ChosenSnapshot(
                     snapshot.file().revision(),

@@ -50,8 +50,8 @@ class MisplacedArgumentsTest {
 
     @Test
     void rejectsPathAsStoreUrl() {
-        assertFails(CommandLineRun.of("list", backups), 40, "use " + backups.toUri());
-        assertFails(CommandLineRun.of("verify", file), 40, "rekindle snapshot verify");
+        assertFails(CommandLineRun.of("probe", backups), 40, "use " + backups.toUri());
+        assertFails(CommandLineRun.of("list", file), 40, "rekindle snapshot verify");
         assertFails(
                 CommandLineRun.of("snapshot", "restore", backups), 20, "rekindle restore --latest " + backups.toUri());
     }

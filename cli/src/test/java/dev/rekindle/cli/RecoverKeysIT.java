@@ -202,7 +202,7 @@ class RecoverKeysIT {
         long revision = api.put(Bytes.of("/newer"), KnownSnapshots.SECRET);
 
         assertThat(recover("--prefix", "/", "--exact", "--apply").err())
-                .contains("kubectl rekindle recover -n NAMESPACE --file", "6 of 6 did not come back");
+                .contains("kubectl rekindle recover -n NAMESPACE --from", "6 of 6 did not come back");
         assertThat(api.revision()).isEqualTo(revision);
     }
 

@@ -49,7 +49,7 @@ final class DruidSnapshot implements SelectedSnapshot {
             Replay.requireRoom(file, Files.size(full));
             ReplayResult result = SnapshotBuilder.buildFromDruid(full, store, ObjectPrefix.ROOT, point, file);
             point = new RestorePoint.AtRevision(result.revision(), Optional.empty());
-            return new BuiltSnapshot(result, Optional.empty(), flags(), List.of());
+            return new BuiltSnapshot(result, Optional.empty(), "--at-revision " + result.revision(), List.of());
         } finally {
             Files.deleteIfExists(full);
         }

@@ -88,7 +88,7 @@ public record ScratchSpace(Path directory, Caller caller) {
         }
     }
 
-    public SnapshotFile copy(SnapshotSource source, long size, SnapshotScanner scanner)
+    private SnapshotFile copy(SnapshotSource source, long size, SnapshotScanner scanner)
             throws IOException, CommandFailedException, RestoreException, InterruptedException {
         FileChannel copy = openUnlinked(LocalFiles.createTempFile(directory, PREFIX, ""));
         try (SnapshotStream stream = source.open()) {
@@ -126,7 +126,7 @@ public record ScratchSpace(Path directory, Caller caller) {
     }
 
     /** Builds a point in time. That needs named files, so they are in a private directory until it is done. */
-    public SnapshotFile build(Replay replay)
+    SnapshotFile build(Replay replay)
             throws IOException, CommandFailedException, RestoreException, InterruptedException {
         try (var work = newDirectory()) {
             // A signal may end the program without unwinding this thread.

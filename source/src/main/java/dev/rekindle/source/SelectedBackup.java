@@ -131,7 +131,8 @@ final class SelectedBackup implements SelectedSnapshot {
     @Override
     public BuiltSnapshot build(Path file) throws IOException, CommandFailedException {
         ReplayResult result = chosen.replay().isPresent() ? replayAroundDamage(file) : download(file);
-        return new BuiltSnapshot(result, chosen.replay(), flags(), warnings());
+        String options = chosen.replay().map(plan -> Source.pointFlags(plan.revision(), plan.timeline())).orElse(flags());
+        return new BuiltSnapshot(result, chosen.replay(), options, warnings());
     }
 
     private ReplayResult replayAroundDamage(Path file) throws IOException, CommandFailedException {

@@ -192,7 +192,11 @@ public final class Source implements AutoCloseable {
     }
 
     String flags(String directory, long revision, String timeline) throws CommandFailedException {
-        return "--from " + argument(directory) + " --at-revision " + revision + " --timeline " + ShellWord.quote(timeline);
+        return "--from " + argument(directory) + " " + pointFlags(revision, timeline);
+    }
+
+    static String pointFlags(long revision, String timeline) {
+        return "--at-revision " + revision + " --timeline " + ShellWord.quote(timeline);
     }
 
     /** Returns the URL of an object or a subdirectory, to be pasted into a shell. */

@@ -41,9 +41,15 @@ public record TypedPoint(
     /** Parses the time of an option, and echoes it with its zone. */
     public static Optional<Instant> parseTime(String option, Optional<String> typed, Caller caller)
             throws CommandFailedException {
+        return parseTime(option, typed, Instant.MIN, caller);
+    }
+
+    /** Parses the end of a period that begins at {@code start}. */
+    public static Optional<Instant> parseTime(String option, Optional<String> typed, Instant start, Caller caller)
+            throws CommandFailedException {
         try {
             Optional<Instant> time =
-                    typed.map(text -> TimeParser.parse(text, ZonedDateTime.now(ZoneId.systemDefault())));
+                    typed.map(text -> TimeParser.parse(text, ZonedDateTime.now(ZoneId.systemDefault()), start));
             time.ifPresent(parsed -> caller.note(option + " is " + TimeParser.echo(parsed, ZoneId.systemDefault())));
             return time;
         } catch (IllegalArgumentException e) {

@@ -21,9 +21,9 @@ import dev.rekindle.recovery.keys.KeyRange;
 import dev.rekindle.recovery.keys.KeyTarget;
 import dev.rekindle.recovery.keys.LiveEtcd;
 import dev.rekindle.recovery.source.OpenedSnapshot;
-import dev.rekindle.recovery.source.SnapshotChoice;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
+import dev.rekindle.source.flags.RecoverFlags;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +43,7 @@ import picocli.CommandLine.Spec;
         header = "Brings keys from a backup back into a running etcd.",
         description = {
             "Shows how the chosen keys differ, and changes nothing without --apply. A key is written only if it is still as it was compared. To continue an interrupted run, run it again. Values are never printed.",
+            "If the change log does not have the time of --at, the last recorded state or full backup before it is used, with a warning.",
             "The etcd user needs rights only on the chosen keys. For Kubernetes objects, use kubectl rekindle recover."
         },
         footer = {
@@ -78,7 +79,7 @@ public final class RecoverCommand implements Subcommand {
     private boolean details;
 
     @Mixin
-    private final SnapshotChoice source = new SnapshotChoice();
+    private final RecoverFlags source = new RecoverFlags();
 
     @Mixin(name = "etcd")
     private final EtcdOptions connection = new EtcdOptions();
@@ -100,7 +101,7 @@ public final class RecoverCommand implements Subcommand {
         }
         try (var etcd = new LiveEtcd(connection.endpoints(console), connection.connection(console), ranges)) {
             etcd.check();
-            try (OpenedSnapshot snapshot = source.open(console)) {
+            try (OpenedSnapshot snapshot = OpenedSnapshot.open(source, console)) {
                 recover(snapshot, etcd, console);
             }
         }
@@ -236,6 +237,7 @@ public final class RecoverCommand implements Subcommand {
         public void writeJson(JsonGenerator json) throws IOException {
             var document =
                     report.document(snapshot.description(), snapshot.file().revision());
+            document.put("warnings", snapshot.warnings());
             document.put("next", next);
             new JsonMapper().writeValue(json, document);
         }

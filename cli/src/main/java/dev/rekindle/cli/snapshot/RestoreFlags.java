@@ -25,7 +25,9 @@ import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.repository.log.LogException;
 import dev.rekindle.snapshot.EtcdMinor;
 import dev.rekindle.snapshot.TrailerPolicy;
+import dev.rekindle.source.BuiltSnapshot;
 import dev.rekindle.source.Replay;
+import dev.rekindle.source.SelectedSnapshot;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import dev.rekindle.source.failure.ErrorReports;
@@ -33,6 +35,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
@@ -128,17 +131,27 @@ public final class RestoreFlags {
      */
     public void restore(Console console, SnapshotSource from, Expectations expectations, TrailerPolicy trailer)
             throws Exception {
-        run(console, _ -> from, expectations, trailer);
+        run(console, _ -> from, expectations, trailer, List.of());
+    }
+
+    /** Restores what a source has selected, and prints the result. */
+    public void restore(Console console, SelectedSnapshot snapshot) throws Exception {
+        Optional<SnapshotSource> stream = snapshot.stream();
+        if (stream.isPresent()) {
+            run(console, _ -> stream.get(), snapshot.expectations(), TrailerPolicy.REQUIRED, snapshot.warnings());
+        } else {
+            buildAndRestore(console, snapshot);
+        }
     }
 
     /** Builds a snapshot, restores it and prints the result. */
-    public void restore(Console console, Replay replay) throws Exception {
+    public void buildAndRestore(Console console, Replay replay) throws Exception {
         OptionalLong bump = bump();
-        run(console, staging -> new ReplaySource(replay, staging, bump), Expectations.NONE, TrailerPolicy.REQUIRED);
+        run(console, staging -> new ReplaySource(replay, staging, bump), Expectations.NONE, TrailerPolicy.REQUIRED, List.of());
     }
 
     private void run(
-            Console console, Function<Path, SnapshotSource> source, Expectations expectations, TrailerPolicy trailer)
+            Console console, Function<Path, SnapshotSource> source, Expectations expectations, TrailerPolicy trailer, List<String> shown)
             throws Exception {
         var settings = new RestoreSettings(console.environment());
         MemberPlan member = member(settings);
@@ -152,7 +165,7 @@ public final class RestoreFlags {
                 target,
                 new Content.FromSnapshot(
                         from, member, acceptance(expectations, trailer), bump(), password.reset(member, console)));
-        var warnings = new ArrayList<String>();
+        var warnings = new ArrayList<>(shown);
         Consumer<String> warn = warning -> {
             warnings.add(warning);
             console.note("warning: " + warning);
@@ -175,6 +188,9 @@ public final class RestoreFlags {
         } catch (LogException e) {
             throw ErrorReports.of(e).asException();
         } catch (IOException e) {
+            if (e.getCause() instanceof CommandFailedException carried) {
+                throw carried;
+            }
             throw ErrorReports.of(e)
                     .during("restoring " + from.describe() + " to " + directory)
                     .asException();
@@ -183,13 +199,9 @@ public final class RestoreFlags {
             membership.compareWith(restored.report().members());
             DirectoryCheck.walOwnerWarning(target).ifPresent(warn);
         }
-        console.result(new RestoreOutput(
-                result,
-                target,
-                member.identify(),
-                bump(),
-                warnings,
-                from instanceof ReplaySource replayed ? replayed.built() : Optional.empty()));
+        Optional<BuiltSnapshot> built = from instanceof ReplaySource replayed ? replayed.built() : Optional.empty();
+        built.ifPresent(snapshot -> warnings.addAll(snapshot.warnings()));
+        console.result(new RestoreOutput(result, target, member.identify(), bump(), warnings, built));
     }
 
     private Acceptance acceptance(Expectations expectations, TrailerPolicy trailer) throws UsageException {

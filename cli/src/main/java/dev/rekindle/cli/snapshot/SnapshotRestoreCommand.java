@@ -6,14 +6,19 @@ import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.repository.select.Selector;
 import dev.rekindle.snapshot.TrailerPolicy;
-import dev.rekindle.source.Replay;
+import dev.rekindle.source.KeyFiles;
+import dev.rekindle.source.Place;
+import dev.rekindle.source.Source;
 import dev.rekindle.source.Stores;
 import dev.rekindle.source.TicketSource;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
+import dev.rekindle.source.flags.IncrementFlags;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -74,7 +79,7 @@ final class SnapshotRestoreCommand implements Subcommand {
     private final ProxyOption proxy = new ProxyOption();
 
     @Mixin
-    private final IncrementsOption increments = new IncrementsOption();
+    private final IncrementFlags increments = new IncrementFlags();
 
     @Override
     public InterruptBehavior interruptBehavior() {
@@ -89,15 +94,16 @@ final class SnapshotRestoreCommand implements Subcommand {
                             "use rekindle restore --from for a backup in a store, with the same flags")
                     .asException();
         }
-        Optional<Replay> replay = increments.choice().replay(source, Optional.empty(), false, console);
-        if (replay.isPresent()) {
+        if (increments.choice().replayed()) {
             if (manifest != null || skipHashCheck) {
                 throw ErrorReport.usage(
                                 "--replay-increments cannot be combined with --manifest or --skip-hash-check",
                                 "omit them")
                         .asException();
             }
-            flags.restore(console, replay.get());
+            try (var druid = new Source(Place.parse(source, KeyFiles.NONE), console)) {
+                flags.restore(console, druid.select(Selector.LATEST, Set.of(), increments.choice(), true));
+            }
             return;
         }
         SnapshotSource from = RestoreSource.of(source, proxy, console);

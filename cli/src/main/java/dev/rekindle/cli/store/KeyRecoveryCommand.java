@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -41,28 +40,27 @@ final class KeyRecoveryCommand implements Subcommand {
     @Option(names = "--location", paramLabel = "URL", required = true, description = "The --to of the nodes' backups.")
     private String location = "";
 
-    @Mixin
-    private final DecryptKeyOptions decryption = new DecryptKeyOptions();
+    @Option(names = "--decrypt-key", paramLabel = "FILE", description = "The private key of a --recipient. Can be repeated.")
+    private List<Path> decrypting = List.of();
 
-    @Mixin
-    private final TrustOptions trust = new TrustOptions();
+    @Option(names = "--verify-key", paramLabel = "FILE", description = "The public half of a --sign-key. Can be repeated.")
+    private List<Path> verifying = List.of();
 
     @Override
     public void run(Console console) throws Exception {
         StoreUrl url = StoreArgument.parse(location);
-        KeyFiles keys = trust.and(decryption);
-        if (keys.decrypting().isEmpty() || keys.verifying().isEmpty()) {
+        if (decrypting.isEmpty() || verifying.isEmpty()) {
             throw ErrorReport.usage(
                             "a recovery file needs --decrypt-key and --verify-key",
                             "create them with rekindle key generate, and with rekindle key generate --signing")
                     .asException();
         }
         List<String> decryptKeys = new ArrayList<>();
-        for (Path key : keys.decrypting()) {
+        for (Path key : decrypting) {
             decryptKeys.add(PrivateKeys.read(key).json());
         }
         List<String> verifyKeys = new ArrayList<>();
-        for (Path key : keys.verifying()) {
+        for (Path key : verifying) {
             verifyKeys.add(UserInput.decode(Files.readAllBytes(key)));
         }
         var recovery = new RecoveryFile(UserInput.value(location), decryptKeys, verifyKeys, Optional.empty());

@@ -9,17 +9,15 @@ import dev.rekindle.cli.terminal.Table;
 import dev.rekindle.cli.terminal.Table.Column;
 import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.common.text.ByteSize;
-import dev.rekindle.objectstore.ObjectPrefix;
-import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.repository.catalogue.Catalogue;
 import dev.rekindle.repository.catalogue.Catalogue.Summary;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
-import dev.rekindle.repository.catalogue.CatalogueReader;
 import dev.rekindle.repository.catalogue.OtherTool;
-import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.manifest.SignatureCheck;
-import dev.rekindle.source.Stores;
+import dev.rekindle.repository.select.Repository;
+import dev.rekindle.source.Source;
+import dev.rekindle.source.flags.PlaceArgument;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -27,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 
 /** {@code rekindle list}. */
 @Command(
@@ -35,7 +32,8 @@ import picocli.CommandLine.Parameters;
         header = "Lists the backups and other objects in a store.",
         description = {
             "Newest first. A backup consists of an object and its manifest. The list also shows objects without a manifest, manifests without an object,"
-                    + " mismatched manifests and unrelated (foreign) objects. For a continuous backup, it shows the times that can be restored, and the gaps.",
+                    + " mismatched manifests and unrelated (foreign) objects. For a continuous backup, it shows the times that can be restored, and the gaps."
+                    + " If etcd was restored, emptied or replaced, it shows each line of history, and what restore --latest would take.",
             "",
             "TAKEN is when the snapshot stream started, according to the manifest; the time in the name is when the command started. SIZE is the size of"
                     + " the stored object."
@@ -46,27 +44,27 @@ import picocli.CommandLine.Parameters;
             "  rekindle list -o json file:///var/backups/"
         })
 final class ListCommand implements Subcommand {
-    @Parameters(paramLabel = "URL", description = "The backup directory: s3://…, gs://… or file:///….")
-    private String url = "";
-
     @Mixin
-    private final TrustOptions trust = new TrustOptions();
+    private final PlaceArgument from = new PlaceArgument();
 
     @Override
     public void run(Console console) throws Exception {
-        Catalogue catalogue;
-        var logs = new ArrayList<LogListing>();
-        try (ObjectStore store = Stores.openDirectory(StoreArgument.parse(url), console);
-                var _ = console.progress("reading manifests in " + store.location())) {
-            catalogue = new CatalogueReader(store, trust.verifier()).read(ObjectPrefix.ROOT);
-            for (ObjectPrefix directory : catalogue.logs()) {
-                logs.add(LogListing.read(new ChangeLog(store, directory, trust.verifier(), List.of()), catalogue));
-            }
+        Listing listing;
+        try (var source = new Source(from.place().asDirectory(), console);
+                var _ = console.progress("reading manifests in " + source.place())) {
+            Repository repository = source.repository();
+            // First, because selecting clears a wrong suspect mark.
+            HistoryListing history = HistoryListing.read(source);
+            Catalogue catalogue = repository.catalogue();
+            List<LogListing> logs = catalogue.logs().stream()
+                    .map(directory -> LogListing.read(repository.log(directory), catalogue))
+                    .toList();
+            listing = new Listing(catalogue, logs, history);
         }
-        console.result(new Listing(catalogue, logs));
+        console.result(listing);
     }
 
-    private record Listing(Catalogue catalogue, List<LogListing> logs) implements CommandOutput {
+    private record Listing(Catalogue catalogue, List<LogListing> logs, HistoryListing history) implements CommandOutput {
         @Override
         public void writeText(TextOutput out) throws IOException {
             var table = new Table(
@@ -99,6 +97,7 @@ final class ListCommand implements Subcommand {
             for (LogListing log : logs) {
                 log.writeText(out);
             }
+            history.writeText(out);
             if (catalogue.entries().isEmpty()
                     && logs.isEmpty()
                     && catalogue.links().isEmpty()) {
@@ -193,6 +192,7 @@ final class ListCommand implements Subcommand {
                 log.writeJson(json);
             }
             json.writeEndArray();
+            history.writeFields(json);
             json.writeEndObject();
         }
 

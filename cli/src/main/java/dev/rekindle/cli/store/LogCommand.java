@@ -10,24 +10,24 @@ import dev.rekindle.cli.terminal.Table.Column;
 import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.ObjectPrefix;
-import dev.rekindle.objectstore.ObjectStore;
-import dev.rekindle.repository.catalogue.Catalogue;
-import dev.rekindle.repository.catalogue.CatalogueReader;
 import dev.rekindle.repository.log.Change;
+import dev.rekindle.repository.log.LogException;
 import dev.rekindle.repository.log.LogIndex;
 import dev.rekindle.repository.log.StoredSegment;
 import dev.rekindle.source.ChangeHistory;
-import dev.rekindle.source.LogPoint;
-import dev.rekindle.source.Stores;
+import dev.rekindle.source.Source;
 import dev.rekindle.source.TypedPoint;
+import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
+import dev.rekindle.source.flags.PlaceArgument;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code rekindle log}. */
 @Command(
@@ -41,8 +41,8 @@ import picocli.CommandLine.Parameters;
             "  rekindle log s3://backups/live/ -o json"
         })
 final class LogCommand implements Subcommand {
-    @Parameters(paramLabel = "URL", description = "The backup directory: s3://…, gs://… or file:///….")
-    private String url = "";
+    @Mixin
+    private final PlaceArgument place = new PlaceArgument();
 
     @Option(
             names = "--since",
@@ -60,28 +60,21 @@ final class LogCommand implements Subcommand {
             description = "List only keys that start with this, as they are printed.")
     private String prefix = "";
 
-    @Mixin
-    private final TrustOptions trust = new TrustOptions();
-
-    @Mixin
-    private final DecryptKeyOptions keys = new DecryptKeyOptions();
-
     @Override
     public void run(Console console) throws Exception {
         Instant from = TypedPoint.parseTime("--since", since, console).orElse(Instant.MIN);
-        Instant to = TypedPoint.parseTime("--until", until, console).orElse(Instant.MAX);
+        Instant to = TypedPoint.parseTime("--until", until, from, console).orElse(Instant.MAX);
         if (from.isAfter(to)) {
             throw ErrorReport.usage("--since is after --until", "swap them, or add the date")
                     .asException();
         }
-        try (ObjectStore store = Stores.openDirectory(StoreArgument.parse(url), console)) {
-            Catalogue catalogue = new CatalogueReader(store, trust.verifier()).read(ObjectPrefix.ROOT);
-            LogIndex index = LogIndex.of(trust.and(keys).log(store, LogPoint.onlyLog(catalogue)), catalogue.entries());
+        try (var source = new Source(place.place().asDirectory(), console)) {
+            LogIndex index = source.repository().index(onlyLog(source));
             if (index.segments().isEmpty()) {
                 throw ErrorReport.of(
                                 ExitCode.ENVIRONMENT,
                                 "SourceNotFound",
-                                store.location()
+                                source.place()
                                         + " has no change log; check the path, or record one with rekindle keep --continuous")
                         .asException();
             }
@@ -95,6 +88,19 @@ final class LogCommand implements Subcommand {
                             console.note("warning: gap from " + gap.from() + " to " + gap.to() + ": " + gap.cause()));
             console.result(new Changes(new ChangeHistory(index, from, to), prefix));
         }
+    }
+
+    /** Returns the directory that has the log. If there is none, it is the place itself, whose log is empty. */
+    private static ObjectPrefix onlyLog(Source source) throws IOException, CommandFailedException {
+        List<ObjectPrefix> logs = source.repository().catalogue().logs();
+        if (logs.size() > 1 && !logs.contains(ObjectPrefix.ROOT)) {
+            var message = new StringJoiner(", ", "there are several change logs; name one directory: ", "");
+            for (ObjectPrefix directory : logs) {
+                message.add(source.argument(directory.value()));
+            }
+            throw new LogException(LogException.Reason.AMBIGUOUS, message.toString());
+        }
+        return logs.size() == 1 ? logs.getFirst() : ObjectPrefix.ROOT;
     }
 
     private record Changes(ChangeHistory history, String prefix) implements CommandOutput {

@@ -10,6 +10,7 @@ import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.ListedSegment;
 import dev.rekindle.repository.log.LogIndex;
 import dev.rekindle.repository.log.LogRetention;
+import dev.rekindle.repository.select.Repository;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
@@ -66,18 +67,12 @@ record LogPrune(List<CatalogueEntry> entries, List<ListedSegment> expired) {
     }
 
     /** Shortens each log, unless this is a dry run or its backups are in doubt. */
-    static LogPrune run(
-            ObjectStore store,
-            TrustOptions trust,
-            Catalogue catalogue,
-            Duration window,
-            boolean dryRun,
-            Console console)
-            throws IOException {
+    static LogPrune run(Repository repository, Duration window, boolean dryRun, Console console) throws IOException {
+        Catalogue catalogue = repository.catalogue();
         var entries = new ArrayList<>(catalogue.entries());
         var expired = new ArrayList<ListedSegment>();
         for (ObjectPrefix directory : catalogue.logs()) {
-            var log = new ChangeLog(store, directory, trust.verifier(), List.of());
+            ChangeLog log = repository.log(directory);
             Predicate<CatalogueEntry> isBeside =
                     entry -> entry.directory().equals(log.directory().value());
             List<CatalogueEntry> own = entries.stream()

@@ -14,7 +14,7 @@ import dev.rekindle.repository.log.SegmentRun;
 import java.io.IOException;
 import java.util.List;
 
-/** Verifies a change log. A gap in the recording is reported, but is not damage. */
+/** Verifies a change log. A gap in the recording is reported, but is not damage unless nothing can be restored. */
 final class LogVerdict {
     private LogVerdict() {}
 
@@ -29,7 +29,8 @@ final class LogVerdict {
                             .map(range -> "restorable until " + range.to())
                             .orElse("nothing restorable") + ", gaps: "
                     + window.gaps().size();
-            if (!deep && looksComplete(index)) {
+            boolean useless = window.ranges().isEmpty() && window.segments() > 0;
+            if (!deep && !useless && looksComplete(index)) {
                 return new BackupVerdict(key, Validity.VALID, detail + "; no hole in their numbers; not read");
             }
             LogCheck check = LogCheck.of(log);
@@ -39,6 +40,14 @@ final class LogVerdict {
                         key,
                         Validity.INVALID,
                         check.problems().getFirst() + (more > 0 ? " (and " + more + " more)" : ""));
+            }
+            if (useless) {
+                boolean unknown = catalogue.entries().stream()
+                        .anyMatch(entry -> entry.checkFailure().isPresent() && entry.directory().equals(log.directory().value()));
+                return new BackupVerdict(
+                        key,
+                        unknown ? Validity.UNREADABLE : Validity.INVALID,
+                        detail + window.gaps().stream().findFirst().map(gap -> "; " + gap.cause()).orElse(""));
             }
             return deep && check.notDecoded() > 0
                     ? new BackupVerdict(key, Validity.NO_DECRYPTION_KEY, detail + "; chain verified, but not decrypted")

@@ -9,7 +9,6 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.repository.catalogue.Catalogue;
-import dev.rekindle.repository.catalogue.CatalogueReader;
 import dev.rekindle.repository.retention.Candidates;
 import dev.rekindle.repository.retention.CandidatesFile;
 import dev.rekindle.repository.retention.CopiedBackups;
@@ -19,10 +18,11 @@ import dev.rekindle.repository.retention.PruneReport;
 import dev.rekindle.repository.retention.PruneReport.Pruned;
 import dev.rekindle.repository.retention.RetentionPlan;
 import dev.rekindle.repository.retention.RetentionPolicy;
-import dev.rekindle.source.Stores;
+import dev.rekindle.source.Source;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import dev.rekindle.source.failure.ErrorReports;
+import dev.rekindle.source.flags.PlaceArgument;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code rekindle prune}. */
 @Command(
@@ -59,8 +58,8 @@ final class PruneCommand implements Subcommand {
     /** Uploads older than this are considered abandoned. */
     private static final Duration STALE_UPLOAD_AGE = Duration.ofDays(1);
 
-    @Parameters(paramLabel = "URL", description = "The backup directory: s3://…, gs://… or file:///….")
-    private String url = "";
+    @Mixin
+    private final PlaceArgument from = new PlaceArgument();
 
     @Mixin
     private final RetentionOptions retention = new RetentionOptions();
@@ -90,9 +89,6 @@ final class PruneCommand implements Subcommand {
             description = "Show the plan without deleting or recording anything.")
     private boolean dryRun;
 
-    @Mixin
-    private final TrustOptions trust = new TrustOptions();
-
     @Override
     public InterruptBehavior interruptBehavior() {
         return InterruptBehavior.CLEAN_UP;
@@ -107,11 +103,12 @@ final class PruneCommand implements Subcommand {
         RetentionPolicy policy = retention.policy();
         Optional<CandidatesFile> candidatesFile =
                 Optional.ofNullable(candidates).map(CandidatesFile::new);
-        try (ObjectStore store = Stores.openDirectory(StoreArgument.parse(url), console)) {
+        try (var source = new Source(from.place().asDirectory(), console)) {
+            ObjectStore store = source.store();
             Catalogue catalogue;
             Optional<Duration> skew;
             try (var _ = console.progress("reading manifests in " + store.location())) {
-                catalogue = new CatalogueReader(store, trust.verifier()).read(ObjectPrefix.ROOT);
+                catalogue = source.repository().catalogue();
                 skew = dryRun
                         ? Optional.empty()
                         : store.probe(ObjectPrefix.ROOT).clockSkew();
@@ -130,13 +127,13 @@ final class PruneCommand implements Subcommand {
                             <= 0) {
                 Duration kept =
                         Collections.max(List.of(window.get(), policy.guards().minAge()));
-                logs = Optional.of(LogPrune.run(store, trust, catalogue, kept, dryRun, console));
+                logs = Optional.of(LogPrune.run(source.repository(), kept, dryRun, console));
             }
             Instant now = InstantSource.system().instant();
             RetentionPlan plan = CopiedBackups.plan(
                     store,
                     logs.map(LogPrune::entries).orElse(catalogue.entries()),
-                    entries -> RetentionPlan.of(policy, entries, now, skew, passes));
+                    entries -> RetentionPlan.of(policy, entries, now, skew, passes, catalogue.history().records()));
             Optional<PruneReport> report = dryRun ? Optional.empty() : Optional.of(new Prune(store, _ -> {}).run(plan));
             if (!dryRun && candidatesFile.isPresent()) {
                 candidatesFile.get().write(plan.candidates());

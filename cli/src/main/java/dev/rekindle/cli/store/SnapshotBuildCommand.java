@@ -1,11 +1,11 @@
 package dev.rekindle.cli.store;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.cli.snapshot.IncrementsOption;
-import dev.rekindle.cli.snapshot.PointOptions;
+import dev.rekindle.cli.snapshot.ManifestPrinter;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.KeyValueList;
+import dev.rekindle.cli.terminal.PathConverter;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.cli.terminal.TextOutput;
@@ -13,52 +13,54 @@ import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.failure.Reason;
-import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.repository.log.RestorePoint;
+import dev.rekindle.repository.select.Selector;
 import dev.rekindle.snapshot.SnapshotReport;
-import dev.rekindle.source.BuildDirectory;
 import dev.rekindle.source.BuiltSnapshot;
-import dev.rekindle.source.Replay;
-import dev.rekindle.source.TypedPoint;
+import dev.rekindle.source.Place;
+import dev.rekindle.source.ScratchSpace;
+import dev.rekindle.source.SelectedSnapshot;
+import dev.rekindle.source.Source;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
+import dev.rekindle.source.flags.OtherToolFlags;
+import dev.rekindle.source.flags.PlaceFlags;
+import dev.rekindle.source.flags.PointFlags;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code rekindle snapshot build}. */
 @Command(
         name = "build",
         header = "Writes the snapshot of a point in time to a file.",
         description =
-                "Applies recorded changes to a full backup, by default all of them. The result is an ordinary snapshot, which etcdutl restores too. It is not encrypted, and appears only once it is verified. Its directory also needs room for the full backup.",
+                "Applies recorded changes to a full backup, by default all of them. With --before, or from a single backup, it writes that backup. The result is an ordinary snapshot, which etcdutl restores too. It is not encrypted, and appears only once it is verified. Its directory also needs room for the full backup.",
         footer = "  rekindle snapshot build s3://backups/live/ new.db --at end")
 public final class SnapshotBuildCommand implements Subcommand {
     @Parameters(
-            index = "0",
-            paramLabel = "URL",
-            description = "The backup directory, or with --replay-increments a full snapshot of etcd-druid.")
-    private String url = "";
-
-    @Parameters(index = "1", paramLabel = "FILE", description = "The file to write. It must not exist.")
-    private Path file = Path.of("");
+            arity = "1..2",
+            paramLabel = "[PLACE] FILE",
+            hideParamSyntax = true,
+            description = "PLACE is the same as --from. FILE is the file to write, which must not exist.")
+    private List<String> arguments = List.of();
 
     @Mixin
-    private final PointOptions at = new PointOptions();
+    private final PlaceFlags from = new PlaceFlags();
 
     @Mixin
-    private final TrustOptions trust = new TrustOptions();
+    private final PointFlags at = new PointFlags();
 
     @Mixin
-    private final DecryptKeyOptions keys = new DecryptKeyOptions();
-
-    @Mixin
-    private final IncrementsOption increments = new IncrementsOption();
+    private final OtherToolFlags others = new OtherToolFlags();
 
     @Override
     public InterruptBehavior interruptBehavior() {
@@ -67,7 +69,12 @@ public final class SnapshotBuildCommand implements Subcommand {
 
     @Override
     public void run(Console console) throws Exception {
-        Replay replay = replay(console);
+        Path file = file();
+        Place place = from.place("PLACE before FILE", arguments.stream().limit(arguments.size() - 1L).findFirst());
+        Selector selector = at.selector(console);
+        if (place.isDirectory() && selector.equals(Selector.LATEST)) {
+            selector = new Selector.At(new RestorePoint.AtEnd());
+        }
         Path directory = file.toAbsolutePath().resolveSibling("");
         if (file.toString().equals("-") || !Files.isDirectory(directory)) {
             throw ErrorReport.usage(file + ": is not a file in an existing directory", "specify one")
@@ -81,31 +88,28 @@ public final class SnapshotBuildCommand implements Subcommand {
                     .asException();
         }
         BuiltSnapshot built;
-        try (var scratch = BuildDirectory.create(directory);
+        try (var source = new Source(place, console);
+                var scratch = new ScratchSpace(directory, console).newDirectory();
                 var _ = console.progress("building " + file)) {
-            scratch.deleteAbandoned(console);
+            SelectedSnapshot snapshot = others.select(source, selector);
+            console.note("building " + snapshot.describe());
             Path staged = scratch.path().resolve("snapshot");
-            built = replay.build(staged);
+            built = snapshot.build(staged);
+            try (FileChannel written = FileChannel.open(staged, StandardOpenOption.WRITE)) {
+                written.force(true);
+            }
             Files.move(staged, file);
             new PosixDisk().syncDirectory(directory.toRealPath());
         }
         console.result(new Written(file, built));
     }
 
-    private Replay replay(Console console) throws CommandFailedException {
-        Optional<RestorePoint> point = at.parse(console).map(TypedPoint::toPoint);
-        Optional<Replay> druid = increments.choice().replay(url, point, trust.given(), console);
-        if (druid.isPresent()) {
-            return druid.get();
+    private Path file() throws CommandFailedException {
+        try {
+            return new PathConverter().convert(arguments.getLast());
+        } catch (TypeConversionException e) {
+            throw ErrorReport.usage("FILE: " + e.getMessage(), "name the file to write last").asException();
         }
-        StoreUrl directory = StoreArgument.parse(url);
-        if (!directory.isDirectory()) {
-            throw ErrorReport.usage(
-                            directory + " is not a directory",
-                            "end its URL with '/', or add --replay-increments for etcd-druid")
-                    .asException();
-        }
-        return Replay.ofLog(directory, trust.and(keys), point.orElseGet(RestorePoint.AtEnd::new), console);
     }
 
     private record Written(Path file, BuiltSnapshot built) implements CommandOutput {
@@ -133,6 +137,7 @@ public final class SnapshotBuildCommand implements Subcommand {
             json.writeNumberField("size", built.result().report().size());
             json.writeStringField("sha256", built.result().report().sha256());
             built.writeJson(json);
+            ManifestPrinter.writeWarnings(built.warnings(), json);
             json.writeEndObject();
         }
     }

@@ -14,6 +14,7 @@ public final class StoreCommands {
                 new LogCommand(),
                 new VerifyCommand(),
                 new RestoreCommand(),
+                new AcceptCommand(),
                 new CopyCommand(),
                 new PruneCommand(),
                 new ProbeCommand(),

@@ -10,28 +10,29 @@ import dev.rekindle.cli.terminal.Table;
 import dev.rekindle.cli.terminal.Table.Column;
 import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
-import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoredObject;
-import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.catalogue.BackupState;
 import dev.rekindle.repository.catalogue.Catalogue;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
-import dev.rekindle.repository.catalogue.CatalogueReader;
 import dev.rekindle.repository.encoding.DataKey;
 import dev.rekindle.repository.encoding.EncodingException;
 import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.select.Selector;
 import dev.rekindle.repository.verify.DeepScan;
-import dev.rekindle.repository.verify.FilesScan;
 import dev.rekindle.snapshot.SnapshotReport;
-import dev.rekindle.source.BackupFinder;
-import dev.rekindle.source.Stores;
+import dev.rekindle.source.Place;
+import dev.rekindle.source.Source;
+import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import dev.rekindle.source.failure.ErrorReports;
+import dev.rekindle.source.flags.PlaceArgument;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -42,7 +43,6 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code rekindle verify}. */
 @Command(
@@ -54,7 +54,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Snapshots from other tools have no manifest. --deep verifies their integrity: etcd's SHA-256, every page and the key order.",
             "",
-            "For a directory, every backup is checked, and every change log: for missing segments, and with --deep its whole chain. Exits with 20 if any of them is invalid, and with 10 if one could not be checked."
+            "For a directory, every backup is checked, and every change log: for missing segments, for a backup to start from, and with --deep its whole chain. Exits with 20 if any of them is invalid, and with 10 if one could not be checked."
         },
         footer = {
             "  rekindle verify s3://backups/prod/",
@@ -66,29 +66,28 @@ final class VerifyCommand implements Subcommand {
     private static final Set<ObjectStoreException.Kind> OF_ONE_OBJECT = Set.of(
             ObjectStoreException.Kind.DENIED, ObjectStoreException.Kind.NOT_FOUND, ObjectStoreException.Kind.CHANGED);
 
-    @Parameters(paramLabel = "URL", description = "A backup, or a directory of them: s3://…, gs://… or file:///….")
-    private String url = "";
+    @Mixin
+    private final PlaceArgument from = new PlaceArgument();
 
     @Option(names = "--deep", description = "Read and verify every byte.")
     private boolean deep;
 
-    @Mixin
-    private final TrustOptions trust = new TrustOptions();
-
-    @Mixin
-    private final DecryptKeyOptions keys = new DecryptKeyOptions();
+    /** Backups whose snapshot was read and found invalid. No change can be applied to them. */
+    private final Set<ObjectKey> damaged = new HashSet<>();
 
     @Override
     public void run(Console console) throws Exception {
-        StoreUrl storeUrl = StoreArgument.parse(url);
-        List<BackupVerdict> verdicts =
-                storeUrl.isDirectory() ? verifyDirectory(storeUrl, console) : verifyObject(storeUrl, console);
+        Place place = from.place();
+        List<BackupVerdict> verdicts;
+        try (var source = new Source(place, console)) {
+            verdicts = place.isDirectory() ? verifyDirectory(source, console) : List.of(verifyObject(source, console));
+        }
         if (verdicts.isEmpty()) {
             // A mistyped path must not look like a good result.
             throw new ErrorReport(
                             ExitCode.ENVIRONMENT,
                             "SourceNotFound",
-                            storeUrl + " contains no backup",
+                            place + " contains no backup",
                             "",
                             "",
                             "check the path")
@@ -155,61 +154,51 @@ final class VerifyCommand implements Subcommand {
         EVERY_BYTE
     }
 
-    private List<BackupVerdict> verifyObject(StoreUrl storeUrl, Console console) throws Exception {
-        StoreUrl.Opened opened = Stores.openObject(storeUrl, console);
-        try (ObjectStore store = opened.store()) {
-            Optional<CatalogueEntry> other = new CatalogueReader(store, Optional.empty())
-                    .readOne(opened.key())
-                    .filter(OtherToolsSnapshot::matches);
-            if (other.isPresent()) {
-                return List.of(verifyWithoutManifest(store, other.get(), storeUrl, console));
-            }
-        }
-        try (BackupFinder.OpenBackup found = BackupFinder.find(storeUrl, trust.verifier(), console)) {
-            return List.of(verify(found.store(), found.entry(), console));
-        }
+    private BackupVerdict verifyObject(Source source, Console console) throws Exception {
+        Optional<CatalogueEntry> other = source.entry().filter(OtherToolsSnapshot::matches);
+        return other.isPresent()
+                ? verifyWithoutManifest(source, other.get(), console)
+                : verify(source, source.select(Selector.LATEST, Set.of()).chosen().orElseThrow().backup(), console);
     }
 
-    private List<BackupVerdict> verifyDirectory(StoreUrl storeUrl, Console console) throws Exception {
-        try (ObjectStore store = Stores.openDirectory(storeUrl, console)) {
-            var verdicts = new ArrayList<BackupVerdict>();
-            Catalogue catalogue = new CatalogueReader(store, trust.verifier()).read(ObjectPrefix.ROOT);
-            catalogue.links().forEach(link -> console.note("note: skipped " + link + ", which is a symbolic link"));
-            for (CatalogueEntry entry : catalogue.entries()) {
-                try {
-                    if (entry.checkFailure().isPresent()) {
-                        verdicts.add(BackupVerdict.unreadable(
-                                entry.key().value(), entry.checkFailure().get()));
-                    } else if (OtherToolsSnapshot.matches(entry)) {
-                        verdicts.add(verifyWithoutManifest(store, entry, storeUrl, console));
-                    } else if (!entry.state().isUnrelated()) {
-                        verdicts.add(verify(store, entry, console));
-                    }
-                } catch (ObjectStoreException e) {
-                    if (!OF_ONE_OBJECT.contains(e.kind())) {
-                        throw e;
-                    }
-                    verdicts.add(BackupVerdict.unreadable(entry.key().value(), e));
+    private List<BackupVerdict> verifyDirectory(Source source, Console console) throws Exception {
+        var verdicts = new ArrayList<BackupVerdict>();
+        Catalogue catalogue = source.repository().catalogue();
+        catalogue.links().forEach(link -> console.note("note: skipped " + link + ", which is a symbolic link"));
+        for (CatalogueEntry entry : catalogue.entries()) {
+            try {
+                if (entry.checkFailure().isPresent()) {
+                    verdicts.add(BackupVerdict.unreadable(entry.key().value(), entry.checkFailure().get()));
+                } else if (OtherToolsSnapshot.matches(entry)) {
+                    verdicts.add(verifyWithoutManifest(source, entry, console));
+                } else if (!entry.state().isUnrelated()) {
+                    verdicts.add(verify(source, entry, console));
                 }
-            }
-            for (ObjectPrefix directory : catalogue.logs()) {
-
-                try (var _ = console.progress("verifying " + BackupKeys.logOf(directory))) {
-                    verdicts.add(LogVerdict.of(trust.and(keys).log(store, directory), catalogue, deep));
+            } catch (ObjectStoreException e) {
+                if (!OF_ONE_OBJECT.contains(e.kind())) {
+                    throw e;
                 }
+                verdicts.add(BackupVerdict.unreadable(entry.key().value(), e));
             }
-            return verdicts;
         }
+        Catalogue checked = catalogue.withEntries(catalogue.entries().stream()
+                .map(entry -> damaged.contains(entry.key()) ? entry.suspect("it failed verification") : entry)
+                .toList());
+        for (ObjectPrefix directory : catalogue.logs()) {
+            try (var _ = console.progress("verifying " + BackupKeys.logOf(directory))) {
+                verdicts.add(LogVerdict.of(source.repository().log(directory), checked, deep));
+            }
+        }
+        return verdicts;
     }
 
-    private BackupVerdict verifyWithoutManifest(
-            ObjectStore store, CatalogueEntry entry, StoreUrl storeUrl, Console console) throws Exception {
+    private BackupVerdict verifyWithoutManifest(Source source, CatalogueEntry entry, Console console) throws Exception {
         return deep
-                ? OtherToolsSnapshot.verify(store, entry, storeUrl, console)
+                ? OtherToolsSnapshot.verify(source.store(), entry, source.root(), console)
                 : new BackupVerdict(entry.key().value(), Validity.NOT_READ, entry.explanation());
     }
 
-    private BackupVerdict verify(ObjectStore store, CatalogueEntry entry, Console console) throws IOException {
+    private BackupVerdict verify(Source source, CatalogueEntry entry, Console console) throws IOException, CommandFailedException {
         String key = entry.key().value();
         if (!(entry.restorable() && entry.state() instanceof BackupState.Complete(Manifest manifest))) {
             boolean untrusted = entry.state() instanceof BackupState.Complete;
@@ -225,18 +214,30 @@ final class VerifyCommand implements Subcommand {
                     "object and manifest agree in name and size; not read",
                     manifest.snapshot().bootRevision());
         }
-        try {
-            SnapshotReport report = scan(store, entry.object().orElseThrow(), manifest, console);
-            List<Manifest.Difference> differences = manifest.verify(report);
-            Optional<Manifest> files = manifest.ofFiles();
-            if (files.isPresent()) {
-                byte[] _ = FilesScan.read(store, entry.files().orElseThrow(), files.get(), keys.dataKey(files.get()));
+        BackupVerdict verdict = verifySnapshot(source, entry, manifest, console);
+        if (verdict.validity() == Validity.INVALID) {
+            damaged.add(entry.key());
+        } else if (verdict.valid() && entry.hasFiles()) {
+            try {
+                byte[] _ = source.files(entry);
+            } catch (EncodingException failure) {
+                return BackupVerdict.undecodable(key, failure);
             }
+        }
+        return verdict;
+    }
+
+    private BackupVerdict verifySnapshot(Source source, CatalogueEntry entry, Manifest manifest, Console console)
+            throws IOException, CommandFailedException {
+        String key = entry.key().value();
+        try {
+            SnapshotReport report = scan(source, entry.object().orElseThrow(), manifest, console);
+            List<Manifest.Difference> differences = manifest.verify(report);
             return differences.isEmpty()
                     ? BackupVerdict.valid(
                             key,
                             "every byte verified, revision " + report.revision()
-                                    + (files.isPresent() ? ", with the control plane's files" : ""),
+                                    + (entry.hasFiles() ? ", with the control plane's files" : ""),
                             report.bootRevision())
                     : new BackupVerdict(
                             key,
@@ -252,13 +253,13 @@ final class VerifyCommand implements Subcommand {
         }
     }
 
-    private SnapshotReport scan(ObjectStore store, StoredObject object, Manifest manifest, Console console)
-            throws IOException {
-        Optional<DataKey> key = keys.dataKey(manifest);
+    private SnapshotReport scan(Source source, StoredObject object, Manifest manifest, Console console)
+            throws IOException, CommandFailedException {
+        Optional<DataKey> key = source.place().keys().dataKey(manifest);
         var read = new AtomicLong();
         try (var progress = console.progress("verifying " + object.key().name())) {
             return DeepScan.of(
-                    store,
+                    source.store(),
                     object,
                     manifest,
                     key,

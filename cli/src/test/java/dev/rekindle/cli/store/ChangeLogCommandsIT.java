@@ -145,7 +145,7 @@ class ChangeLogCommandsIT {
 
     @Test
     void pointsToNewerChangesAndToTheRevisionForOtherMembers() {
-        assertThat(restore().orFail().err()).contains("may have newer changes", "--at end");
+        assertThat(restore().orFail().err()).contains("has newer changes", "--at end");
         String timeline = CommandLineRun.inJson("list", url)
                 .orFail()
                 .json()
@@ -166,9 +166,10 @@ class ChangeLogCommandsIT {
     @ParameterizedTest
     @CsvSource({
         "--at noon, is not a time",
-        "--at 2020-01-01T00:00Z, the nearest time",
-        "--at-revision 999, choose from",
+        "--at 2020-01-01T00:00Z, the nearest recorded time",
+        "--at-revision 999, the log has",
         "--at end --at-revision 3, mutually exclusive",
+        "--before now --at end, mutually exclusive",
         "--timeline x, requires --at-revision",
         "--replay-increments, signs nothing",
         "--at-revision 3 --bump-revision 3 --mark-compacted, past revision 6"
@@ -197,9 +198,9 @@ class ChangeLogCommandsIT {
         assertThat(ChosenSnapshot.of(recovery, "--at=end").keys()).containsExactly("/later");
         assertThat(ChosenSnapshot.of(recovery).text()).contains("/second-", " ago", "--at end");
         assertThat(ChosenSnapshot.of(recovery, "--at=2999-01-01T00:00Z").text())
-                .contains("does not cover", "/second-", "before the time asked for");
-        assertThat(ChosenSnapshot.refusal(recovery, "--at=2020-01-01T00:00Z")).contains("for the oldest, pass --at");
-        assertThat(ChosenSnapshot.refusal(recovery, "--at-revision=999")).contains("choose from");
+                .contains("after the last recorded time", "last recorded state", "revision " + (deletion + 1));
+        assertThat(ChosenSnapshot.refusal(recovery, "--at=2020-01-01T00:00Z")).contains("--from " + url + "first-");
+        assertThat(ChosenSnapshot.refusal(recovery, "--at-revision=999")).contains("the log has");
         assertThat(ChosenSnapshot.refusal("--latest", url)).contains("--decrypt-key");
         assertThat(ChosenSnapshot.refusal("--from", url, "--verify-key", key("other.pub")))
                 .contains("no verified backup");
@@ -219,7 +220,7 @@ class ChangeLogCommandsIT {
 
         assertThat(ChosenSnapshot.of("--from", directory, key, "--at", second.minusMillis(1))
                         .text())
-                .contains("no change log", "/first-");
+                .contains("no change log", "/first-", "before the time asked for");
         assertThat(ChosenSnapshot.of("--file", first, key).keys()).containsExactly("/keys/a");
         assertThat(ChosenSnapshot.refusal("--file", first, key, "--at=end")).contains("selects its own backup");
         assertThat(ChosenSnapshot.refusal("--file", Files.copy(first, directory.resolve("alone.enc")), key))
@@ -243,6 +244,73 @@ class ChangeLogCommandsIT {
                                 "--latest", bucket.replace("/?", "?"), "--decrypt-key", key("a.key"), "--at", second)
                         .revision())
                 .isEqualTo(deletion - 1);
+    }
+
+    @Test
+    void everyReadingCommandTakesAPathOrARecoveryFile() {
+        Path file = directory.resolve("recovery");
+        run("key", "recovery", file, "--location", url).orFail();
+        for (String command : List.of("list", "log", "verify --deep", "prune --keep-last=1 --dry-run")) {
+            Object[] words = command.split(" ", -1);
+            run(join(words, shared.resolve("store"))).orFail();
+            run(join(words, "--from", url)).orFail();
+            CommandLineRun.of(join(words, "--recovery-file", file)).orFail();
+        }
+        Path built = directory.resolve("built.db");
+
+        JsonNode older = json("snapshot", "build", built, "--recovery-file", file, "--before", second);
+
+        assertThat(older.path("revision").asLong()).isEqualTo(2);
+        assertThat(older.path("warnings").toString()).contains("has newer changes");
+        CommandLineRun.of("restore", "--from", built, "--data-dir", directory.resolve("older")).orFail();
+        assertThat(json("restore", "--recovery-file", file, "--data-dir", data()).path("warnings").toString())
+                .contains("has newer changes");
+    }
+
+    @Test
+    void namesTheEndForALaterTime() {
+        CommandLineRun refused = restore("--at", second.plusSeconds(200));
+
+        assertThat(refused.exit()).isEqualTo(40);
+        assertThat(refused.err()).contains("quiet", "--at end", "--at-revision " + (deletion + 1));
+    }
+
+    @Test
+    void buildsFromAnOlderBackupIfTheNewestIsDamaged() throws IOException {
+        copy(directory.toUri());
+        damage("second-*.enc");
+
+        JsonNode built = json("snapshot", "build", directory, data());
+
+        assertThat(built.path("revision").asLong()).isEqualTo(deletion + 1);
+        assertThat(built.at("/replay/base").asText()).startsWith("first-");
+        assertThat(built.path("warnings").toString()).contains("second-");
+        damage("first-*.enc");
+        assertThat(run("snapshot", "build", directory, directory.resolve("none")).exit()).isEqualTo(20);
+        assertThat(run("verify", "--deep", directory).out()).contains("nothing restorable", "0 of 3 sound");
+    }
+
+    @Test
+    void failsToVerifyALogWithoutABackup() throws IOException {
+        copy(directory.toUri());
+        try (var files = Files.newDirectoryStream(directory, Files::isRegularFile)) {
+            for (Path file : files) {
+                Files.delete(file);
+            }
+        }
+
+        assertThat(List.of(run("verify", directory), run("verify", "--deep", directory)))
+                .allMatch(verify -> verify.exit() == 20 && verify.out().contains("nothing restorable"));
+    }
+
+    private void damage(String glob) throws IOException {
+        try (var files = Files.newDirectoryStream(directory, glob)) {
+            for (Path file : files) {
+                byte[] bytes = Files.readAllBytes(file);
+                bytes[bytes.length / 2] ^= 1;
+                Files.write(file, bytes);
+            }
+        }
     }
 
     @Test
@@ -396,7 +464,7 @@ class ChangeLogCommandsIT {
         assertThat(files).allMatch(Files::exists);
         assertThat(run("verify", "--deep", copy).orFail().out()).contains("chain and every byte verified");
         // It knows no pins, so it has deleted the first backup.
-        assertThat(run("snapshot", "build", copy, data(), "--at", second).err()).contains("the nearest time");
+        assertThat(run("snapshot", "build", copy, data(), "--at", second).err()).contains("the nearest recorded time");
         assertThat(json("snapshot", "build", copy, data()).path("revision").asLong())
                 .isEqualTo(deletion + 1);
     }

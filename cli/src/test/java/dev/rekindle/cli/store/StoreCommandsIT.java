@@ -280,7 +280,7 @@ class StoreCommandsIT {
                 .json();
 
         assertThat(latest.exit()).as(latest.toString()).isEqualTo(40);
-        assertThat(latest.err()).contains("is ambiguous", "after-", " is at revision 0, but before-", " at 2: ");
+        assertThat(latest.err()).contains("is ambiguous", "after-", " is at revision 1, but before-", " at 2: ");
         assertThat(directory.resolve("which.etcd")).doesNotExist();
         assertThat(pruned.path("backups").findValuesAsText("outcome")).isEmpty();
         restore("--from", before, "of-before.etcd");
@@ -381,7 +381,10 @@ class StoreCommandsIT {
 
     @ParameterizedTest
     @CsvSource({
-        "list backup.db,                             40, expected a store URL",
+        "list backup.db,                             10, no such file",
+        "list s3:/bucket,                            40, not a store URL",
+        "list /tmp --from /tmp,                      40, mutually exclusive",
+        "list,                                       40, --recovery-file",
         "list file:///does/not/exist/,               10, does not exist",
         "list s3://,                                 40, bucket is missing",
         "list file:///tmp/?colour=red,               40, unknown parameter 'colour'",

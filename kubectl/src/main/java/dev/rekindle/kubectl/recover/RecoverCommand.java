@@ -18,11 +18,11 @@ import dev.rekindle.recovery.objects.ObjectRequest;
 import dev.rekindle.recovery.objects.ObjectSelection;
 import dev.rekindle.recovery.objects.YamlExport;
 import dev.rekindle.recovery.source.OpenedSnapshot;
-import dev.rekindle.recovery.source.SnapshotChoice;
 import dev.rekindle.source.Caller;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import dev.rekindle.source.failure.ErrorReports;
+import dev.rekindle.source.flags.RecoverFlags;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,7 +46,8 @@ import picocli.CommandLine.Parameters;
         name = "recover",
         description = {
             "Bring a namespace or single objects back into the living cluster.",
-            "It reads a backup of the control plane with your own credentials, shows the difference, and changes nothing without --apply. It never deletes. Run it again to continue."
+            "It reads a backup of the control plane with your own credentials, shows the difference, and changes nothing without --apply. It never deletes. Run it again to continue.",
+            "If the change log does not have the time of --at, the last recorded state or full backup before it is used, with a warning."
         },
         footer = {
             "%nExamples:",
@@ -87,7 +88,7 @@ public final class RecoverCommand implements Subcommand {
     private @Nullable Path writeTo;
 
     @Mixin
-    private SnapshotChoice source = new SnapshotChoice();
+    private RecoverFlags source = new RecoverFlags();
 
     @Option(
             names = "--encryption-config",
@@ -164,7 +165,7 @@ public final class RecoverCommand implements Subcommand {
         EncryptionConfig keys =
                 encryptionConfig == null ? EncryptionConfig.none() : EncryptionConfig.read(encryptionConfig);
         cluster.get("/api");
-        try (OpenedSnapshot snapshot = source.open(new PluginCaller(invocation))) {
+        try (OpenedSnapshot snapshot = OpenedSnapshot.open(source, new PluginCaller(invocation))) {
             console.line("from: " + snapshot.description());
             console.line("into: "
                     + (writeTo == null
@@ -200,8 +201,9 @@ public final class RecoverCommand implements Subcommand {
                 }
             } finally {
                 if (console.isStructured()) {
-                    console.document(report.document(
-                            snapshot.description(), snapshot.file().revision()));
+                    var document = report.document(snapshot.description(), snapshot.file().revision());
+                    document.put("warnings", snapshot.warnings());
+                    console.document(document);
                 }
             }
         }
