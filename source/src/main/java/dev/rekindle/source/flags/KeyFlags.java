@@ -35,6 +35,14 @@ public final class KeyFlags {
         return recoveryFile;
     }
 
+    public List<Path> verifyKeys() {
+        return verifyKeys;
+    }
+
+    public List<Path> decryptKeys() {
+        return decryptKeys;
+    }
+
     /** Reads the recovery file, if any. It may be a pipe, so call this once. */
     public KeyFiles read() throws IOException, CommandFailedException {
         return new KeyFiles(
