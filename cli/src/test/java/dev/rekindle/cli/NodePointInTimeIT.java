@@ -2,6 +2,7 @@ package dev.rekindle.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.drill.DrillRecorder;
 import dev.rekindle.etcd.ConnectionOptions;
 import dev.rekindle.etcd.TlsFiles;
@@ -11,13 +12,20 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.repository.encoding.ObjectEncoding;
 import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.repository.log.LogIndex;
+import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Core;
 import dev.rekindle.testing.RunningCommand;
 import dev.rekindle.testing.Slow;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,18 +92,117 @@ class NodePointInTimeIT {
         }
     }
 
+    @Test
+    void plansWithNewerChangesAndAroundADamagedBase() throws Exception {
+        try (EtcdHosts hosts = EtcdHosts.start(directory, 1)) {
+            EtcdHosts.Host host = hosts.host(1);
+            Path backups = Files.createDirectories(host.path("/var/lib/rekindle"));
+            try (FileStore store = FileStore.open(backups);
+                    var recorder = recorder(host, store)) {
+                recorder.takeBase(() -> host.rekindle("backup", "--control-plane").orFail());
+                host.put("/keys/a", "x");
+                String key = host.rekindle("backup", "--control-plane", "--name", "newer", "-o", "json")
+                        .orFail().json().path("key").asText();
+                host.put("/keys/b", "x");
+                recorder.awaitMark(Instant.now());
+                assertThat(NodeRestoreIT.plan(host, "--from", backups)).contains("has newer changes", "--at end");
+
+                NodeRestoreIT.damage(backups.resolve(key));
+            }
+            JsonNode restore = host.rekindle("node", "restore", "--at", "end", "--yes", "--roll-back", "-o", "json")
+                    .orFail().json();
+
+            assertThat(restore.at("/plan/0").asText()).contains("/backup-", "with later changes");
+            assertThat(restore.path("plan").toString()).contains("WARNING: passed over newer-");
+            assertThat(host.keys()).containsExactly("a", "b");
+        }
+    }
+
+    /** A former member whose port is silent prolongs the survey, while the log grows. */
+    @Test
+    void warnsOfARollbackWhileTheLogGrows() throws Exception {
+        try (EtcdHosts hosts = EtcdHosts.start(directory, 1);
+                FileStore store = FileStore.open(Files.createDirectories(hosts.host(1).path("/var/lib/rekindle")));
+                var recorder = recorder(hosts.host(1), store);
+                var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            EtcdHosts.Host host = hosts.host(1);
+            recorder.takeBase(() -> host.rekindle("backup", "--control-plane").orFail());
+            recorder.awaitMark(Instant.now());
+            Path settings = host.path("/etc/etcd.env");
+            Files.writeString(settings, Files.readString(settings)
+                    .replace("CLUSTER=", "CLUSTER=former=https://127.0.0.1:" + silent.getLocalPort() + ","));
+
+            var plan = CompletableFuture.supplyAsync(() -> NodeRestoreIT.plan(host, "--at", "end"));
+            while (!plan.isDone()) {
+                host.awaitWrites();
+                recorder.awaitMark(Instant.now());
+            }
+
+            assertThat(plan.get()).contains("this cluster works");
+        }
+    }
+
+    @Test
+    void refusesTheEndOfAnEmptiedEtcdButNotThatAfterAnUndo() throws Exception {
+        try (EtcdHosts hosts = EtcdHosts.start(directory, 1)) {
+            EtcdHosts.Host host = hosts.host(1);
+            Path backups = host.path("/var/lib/rekindle");
+            try (RunningCommand keep = host.start("keep", "--control-plane", "--continuous", "--min-free", "1MiB")) {
+                awaitRecorded(host, keep, "first");
+                host.rekindle("node", "restore", "--at", "end", "--yes", "--roll-back").orFail();
+                awaitRecorded(host, keep, "undone");
+                host.rekindle("node", "undo", "--yes").orFail();
+                awaitRecorded(host, keep, "second");
+                CommandLineRun.of("snapshot", "build", backups.toUri(), directory.resolve("end.db"), "--at", "end").orFail();
+                assertThat(NodeRestoreIT.plan(host, "--at", "end")).containsOnlyOnce("WARNING").contains("this cluster works");
+
+                host.rekindle("node", "restore", "--at", "end", "--yes", "--roll-back").orFail();
+                awaitRecorded(host, keep, "third");
+                host.loseData();
+                host.systemctl("start");
+                awaitRecorded(host, keep, "emptied");
+                CommandLineRun refused = host.rekindle("node", "restore", "--at", "end", "--yes", "--roll-back", "-o", "json");
+
+                assertThat(refused.json().at("/error/reason").asText()).as(refused.toString()).isEqualTo("BackupAmbiguous");
+                NodeRestoreIT.follow(host, refused, "--yes").orFail();
+                assertThat(host.keys()).containsExactly("first", "second", "third");
+            }
+        }
+    }
+
+    /** Writes a key, and waits until the log can restore it. */
+    private static void awaitRecorded(EtcdHosts.Host host, RunningCommand keep, String key) throws IOException {
+        host.put("/keys/" + key, "x");
+        Instant written = Instant.now().plusSeconds(1);
+        try (FileStore store = FileStore.open(Files.createDirectories(host.path("/var/lib/rekindle")))) {
+            Await.pollSlowly("the log to have " + key, EtcdHosts.TIMEOUT, () -> {
+                host.awaitWrites();
+                try {
+                    return LogIndex.read(new ChangeLog(store, ObjectPrefix.ROOT)).window().last()
+                            .filter(range -> range.to().isAfter(written))
+                            .isPresent();
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }, keep::output);
+        }
+    }
+
+    private static DrillRecorder recorder(EtcdHosts.Host host, FileStore store) throws IOException {
+        TlsFiles tls = LocalEtcd.find(new NodeRoot(host.path("/"))).orElseThrow().clientTls();
+        return new DrillRecorder(
+                new ChangeLog(store, ObjectPrefix.ROOT),
+                ObjectEncoding.PLAIN,
+                Optional.empty(),
+                host.endpoint(),
+                ConnectionOptions.DEFAULTS.withTls(tls));
+    }
+
     /** Returns the second between the write of a key and an accident. */
     private static Instant record(EtcdHosts.Host host, Path backups, String key) throws Exception {
         host.put("/keys/before", "x");
-        TlsFiles tls =
-                LocalEtcd.find(new NodeRoot(host.path("/"))).orElseThrow().clientTls();
         try (FileStore store = FileStore.open(Files.createDirectories(backups));
-                var recorder = new DrillRecorder(
-                        new ChangeLog(store, ObjectPrefix.ROOT),
-                        ObjectEncoding.PLAIN,
-                        Optional.empty(),
-                        host.endpoint(),
-                        ConnectionOptions.DEFAULTS.withTls(tls))) {
+                var recorder = recorder(host, store)) {
             recorder.takeBase(() -> (backups.endsWith("rekindle")
                             ? host.rekindle("backup", "--control-plane")
                             : host.rekindle(

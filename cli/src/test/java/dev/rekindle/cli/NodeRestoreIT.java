@@ -5,6 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rekindle.cli.EtcdHosts.Host;
+import dev.rekindle.node.NodeHistory;
+import dev.rekindle.node.controlplane.NodeRoot;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.file.FileStore;
+import dev.rekindle.repository.catalogue.CatalogueReader;
+import dev.rekindle.repository.catalogue.SuspectMark;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Core;
 import dev.rekindle.testing.RunningCommand;
@@ -12,7 +20,10 @@ import dev.rekindle.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -77,10 +88,7 @@ class NodeRestoreIT {
             assertThat(host.rekindle("node", "restore", "--from", "s3://backups/prod/")
                             .err())
                     .contains("must be signed");
-            Path snapshot = snapshot(host);
-            byte[] bytes = Files.readAllBytes(snapshot);
-            bytes[bytes.length / 2] ^= 1;
-            Files.write(snapshot, bytes);
+            damage(snapshot(host));
             assertThat(host.rekindle("node", "restore", "--latest", "--yes", "--roll-back")
                             .exit())
                     .isEqualTo(20);
@@ -108,10 +116,89 @@ class NodeRestoreIT {
             CommandLineRun ambiguous = host.rekindle("node", "restore", "--latest", "--yes", "-o", "json");
 
             assertThat(ambiguous.exit()).isEqualTo(40);
-            String next = ambiguous.json().at("/error/next").asText();
-            host.rekindle("node", "restore", "--yes", "--from", next.substring(next.lastIndexOf(' ') + 1))
-                    .orFail();
+            follow(host, ambiguous, "--yes").orFail();
             assertThat(host.keys()).containsExactly("before");
+        }
+    }
+
+    @Test
+    void tellsAnUndoFromLostData() throws IOException {
+        try (EtcdHosts hosts = backedUp(1)) {
+            Host host = hosts.host(1);
+            Path backups = host.path("/var/lib/rekindle");
+            host.put("/keys/after", "x");
+            host.rekindle("node", "restore", "--latest", "--yes", "--roll-back").orFail();
+            host.rekindle("node", "undo", "--yes").orFail();
+            assertThat(published(backups)).containsExactly(HistoryRecord.Kind.RESTORED, HistoryRecord.Kind.UNDONE);
+
+            host.rekindle("node", "restore", "--latest", "--yes", "--roll-back").orFail();
+            assertThat(host.keys()).containsExactly("after", "before");
+            Path damaged = Files.writeString(host.path("/var/lib/rekindle-node/journal-3.json"), "{");
+            Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
+            assertThat(host.rekindle("backup", "--control-plane", "--to", elsewhere.toUri()).orFail().err())
+                    .contains("journal-3.json is unreadable");
+            assertThat(published(elsewhere)).containsExactly(HistoryRecord.Kind.UNDONE, HistoryRecord.Kind.RESTORED);
+            Files.delete(damaged);
+
+            host.loseData();
+            Instant lost = Instant.now();
+            host.systemctl("start");
+            host.awaitWrites();
+            host.rekindle("backup", "--control-plane", "--name", "emptied").orFail();
+            assertThat(published(backups)).containsExactly(HistoryRecord.Kind.RESTORED, HistoryRecord.Kind.UNDONE, HistoryRecord.Kind.RESTORED);
+            assertThat(plan(host, "--before", lost)).contains("/node-").doesNotContain("emptied");
+            CommandLineRun refused = host.rekindle("node", "restore", "--latest", "--yes", "--roll-back", "-o", "json");
+            assertThat(refused.json().at("/error/reason").asText()).isEqualTo("BackupAmbiguous");
+            follow(host, refused, "--yes").orFail();
+            assertThat(host.keys()).containsExactly("after", "before");
+        }
+    }
+
+    @Test
+    void recordsAnUndoOnlyOnceTheRestoredClusterHasEnded() throws IOException {
+        try (EtcdHosts hosts = backedUp(3)) {
+            Host late = hosts.host(3);
+            try (RunningCommand first = hosts.host(1).start("node", "restore", "--latest", "--yes", "--roll-back")) {
+                Object[] join = {"node", "restore", "--join", awaitTicket(first), "--yes"};
+                hosts.host(2).rekindle(join).orFail();
+                first.await(EtcdHosts.TIMEOUT).orFail();
+                late.rekindle(join).orFail();
+            }
+            assertThat(late.rekindle("node", "undo", "--yes", "--timeout", "5s").err()).contains("does not serve");
+            assertThat(NodeHistory.read(new NodeRoot(late.path("/"))))
+                    .extracting(HistoryRecord::kind)
+                    .containsExactly(HistoryRecord.Kind.RESTORED);
+            hosts.host(1).awaitWrites();
+            late.rekindle("backup", "--control-plane", "--name", "alive", "--endpoints", hosts.host(1).endpoint(), "--no-compare")
+                    .orFail();
+            assertThat(published(late.path("/var/lib/rekindle"))).containsExactly(HistoryRecord.Kind.RESTORED);
+
+            hosts.host(1).rekindle("node", "undo", "--yes").orFail();
+            late.awaitWrites();
+            late.rekindle("backup", "--control-plane", "--no-compare").orFail();
+
+            for (Host host : List.of(hosts.host(1), late)) {
+                assertThat(published(host.path("/var/lib/rekindle"))).containsExactly(HistoryRecord.Kind.RESTORED, HistoryRecord.Kind.UNDONE);
+            }
+        }
+    }
+
+    @Test
+    void checksASuspectMarkAndNamesWhatItSkipsInThePlan() throws IOException {
+        try (EtcdHosts hosts = backedUp(1);
+                FileStore store = FileStore.open(hosts.host(1).path("/var/lib/rekindle"))) {
+            Host host = hosts.host(1);
+            host.put("/keys/after", "x");
+            String key = host.rekindle("backup", "--control-plane", "--name", "marked", "-o", "json")
+                    .orFail().json().path("key").asText();
+            Path marked = host.path("/var/lib/rekindle/" + key);
+            new SuspectMark(new ObjectKey(key), "a", "b").write(store);
+
+            assertThat(plan(host, "--from", marked.resolveSibling(""))).contains(key + ", which is verified");
+            assertThat(plan(host, "--from", marked)).contains(key + ", which is verified");
+
+            damage(marked);
+            assertThat(plan(host, "--from", marked.resolveSibling(""))).contains("/backup-", "WARNING: passed over " + key);
         }
     }
 
@@ -303,6 +390,33 @@ class NodeRestoreIT {
             return files.filter(file -> file.toString().endsWith(".db"))
                     .findFirst()
                     .orElseThrow();
+        }
+    }
+
+    static void damage(Path snapshot) throws IOException {
+        byte[] bytes = Files.readAllBytes(snapshot);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(snapshot, bytes);
+    }
+
+    static String plan(Host host, String flag, Object value) {
+        return host.rekindle("node", "restore", flag, value, "--dry-run", "-o", "json").orFail().json().path("plan").toString();
+    }
+
+    /** Runs the first command that a refusal has printed. */
+    static CommandLineRun follow(Host host, CommandLineRun refused, String more) {
+        Matcher command = Pattern.compile("rekindle (node restore [^(]+)").matcher(refused.json().at("/error/next").asText());
+        assertThat(command.find()).as(refused.toString()).isTrue();
+        return host.rekindle((Object[]) (command.group(1) + more).split(" ", -1));
+    }
+
+    /** Returns the kind of each stored record, oldest first. */
+    private static List<HistoryRecord.Kind> published(Path backups) throws IOException {
+        try (FileStore store = FileStore.open(backups)) {
+            return new CatalogueReader(store, Optional.empty()).read(ObjectPrefix.ROOT).history().byKey().values().stream()
+                    .sorted(Comparator.comparing(HistoryRecord::time))
+                    .map(HistoryRecord::kind)
+                    .toList();
         }
     }
 

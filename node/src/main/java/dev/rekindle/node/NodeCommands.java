@@ -1,8 +1,10 @@
 package dev.rekindle.node;
 
+import dev.rekindle.common.text.ShellWord;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.node.controlplane.Distribution;
 import dev.rekindle.node.controlplane.NodeRoot;
+import dev.rekindle.source.SelectedSnapshot;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
@@ -93,7 +95,7 @@ public record NodeCommands(NodeRoot root, NodeUser user, Duration timeout, Strin
 
     private Optional<NodeOutcome> writeForOwnRestore(
             NodeRequest request, Optional<Distribution> given, Optional<Path> directory)
-            throws IOException, CommandFailedException {
+            throws IOException, RestoreException, CommandFailedException, InterruptedException {
         Optional<Distribution> detected = given.isPresent() ? given : Distribution.detect(root);
         if (directory.isEmpty()
                 && given.isEmpty()
@@ -115,8 +117,9 @@ public record NodeCommands(NodeRoot root, NodeUser user, Duration timeout, Strin
                     .orElseGet(() -> root.resolve("/var/lib/rekindle-restore"))
                     .toAbsolutePath()
                     .normalize();
-            return Optional.of(
-                    new OwnRestore(backups, backups.choose(user), target).write(distribution.orElseThrow(), user));
+            SelectedSnapshot selected = backups.select(request.command(root) + " --distribution "
+                    + distribution.orElseThrow() + " --write-to " + ShellWord.quote(target.toString()));
+            return Optional.of(new OwnRestore(backups, selected, target).write(distribution.orElseThrow(), user));
         }
     }
 

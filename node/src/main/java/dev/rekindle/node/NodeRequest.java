@@ -2,14 +2,18 @@ package dev.rekindle.node;
 
 import dev.rekindle.common.keys.RecoveryFile;
 import dev.rekindle.common.text.ShellWord;
+import dev.rekindle.node.controlplane.NodeRoot;
+import dev.rekindle.repository.select.Selector;
 import dev.rekindle.source.KeyFiles;
 import dev.rekindle.source.TypedPoint;
 import dev.rekindle.source.failure.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the user asks of a node. A journal stores it, so all paths are absolute.
@@ -21,6 +25,7 @@ import java.util.stream.Collectors;
  * @param address of a new machine; by default the one that leads to the old members
  * @param replaced a lost member whose place a new machine takes
  * @param point up to which recorded changes are applied
+ * @param before the time before which a full backup must have been complete
  */
 public record NodeRequest(
         Optional<String> from,
@@ -32,7 +37,8 @@ public record NodeRequest(
         Optional<String> name,
         Optional<String> address,
         Optional<String> replaced,
-        Optional<TypedPoint> point) {
+        Optional<TypedPoint> point,
+        Optional<TypedPoint> before) {
     public NodeRequest {
         verifyKeys = List.copyOf(verifyKeys);
         decryptKeys = List.copyOf(decryptKeys);
@@ -48,16 +54,29 @@ public record NodeRequest(
                 recovery);
     }
 
+    Selector selector() {
+        return point.isPresent()
+                ? new Selector.At(point.get().toPoint())
+                : new Selector.Latest(before.flatMap(TypedPoint::time).map(Instant::parse).orElse(Instant.MAX));
+    }
+
     /** Returns the options that lead to the same backups. */
     String options() {
-        return recoveryFile
-                        .map(file -> " --recovery-file " + ShellWord.quote(file))
-                        .orElse("")
-                + verifyKeys.stream()
-                        .map(file -> " --verify-key " + ShellWord.quote(file))
-                        .collect(Collectors.joining())
-                + decryptKeys.stream()
-                        .map(file -> " --decrypt-key " + ShellWord.quote(file))
-                        .collect(Collectors.joining());
+        return flags("--recovery-file", recoveryFile.stream())
+                + flags("--verify-key", verifyKeys.stream())
+                + flags("--decrypt-key", decryptKeys.stream());
+    }
+
+    /** Returns this restore's command, without the flags that select a state. */
+    String command(NodeRoot root) {
+        return "rekindle node restore" + options()
+                + flags("--node-root", Stream.of(root.directory()).filter(path -> path.getNameCount() > 0))
+                + flags("--name", name.stream())
+                + flags("--address", address.stream())
+                + (onlyThisNode ? " --only-this-node" : "");
+    }
+
+    private static String flags(String flag, Stream<?> values) {
+        return values.map(value -> " " + flag + " " + ShellWord.quote(value.toString())).collect(Collectors.joining());
     }
 }

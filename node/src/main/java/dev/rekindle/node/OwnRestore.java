@@ -4,6 +4,7 @@ import dev.rekindle.bbolt.BboltFile;
 import dev.rekindle.common.text.ShellWord;
 import dev.rekindle.localize.disk.DiskFile;
 import dev.rekindle.localize.disk.PosixDisk;
+import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.materialize.DatabaseEdit;
 import dev.rekindle.localize.materialize.DatabaseWrite;
 import dev.rekindle.localize.materialize.RestoredDatabase;
@@ -13,7 +14,8 @@ import dev.rekindle.node.controlplane.DurableFiles;
 import dev.rekindle.node.controlplane.FileArchive;
 import dev.rekindle.node.controlplane.NodeRoot;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
-import dev.rekindle.source.LogPoint;
+import dev.rekindle.repository.select.Chosen;
+import dev.rekindle.source.SelectedSnapshot;
 import dev.rekindle.source.failure.CommandFailedException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -34,37 +36,27 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Writes what a distribution's own restore expects, and returns its commands. Rekindle stops nothing there. */
-record OwnRestore(BackupSource backups, BackupSource.Choice choice, Path directory) {
+record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path directory) {
     private static final DateTimeFormatter OPENSHIFT_TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd_HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final String K0S_DATA = "/var/lib/k0s";
 
-    NodeOutcome write(Distribution distribution, NodeUser user) throws IOException, CommandFailedException {
+    NodeOutcome write(Distribution distribution, NodeUser user)
+            throws IOException, CommandFailedException, RestoreException, InterruptedException {
         if (Files.exists(directory) && !new PosixDisk().list(directory).isEmpty()) {
             throw Refusals.refused(
                     "TargetNotEmpty",
                     directory + " is not empty, and a restore could take the wrong file from it",
                     "name another directory with --write-to");
         }
-        CatalogueEntry entry = choice.entry();
-        var files = entry.hasFiles() ? FileArchive.parse(backups.files(entry)) : new FileArchive(new TreeMap<>());
-        if (!entry.hasFiles() && (distribution == Distribution.OPENSHIFT || distribution == Distribution.K0S)) {
-            throw Refusals.refused(
-                    "FilesMissing",
-                    backups.url(entry) + " lacks the node's files, which the restore of " + distribution + " needs",
-                    "choose a backup that was taken with --control-plane, and with --recipient if it left its node");
-        }
         Path staged = DurableFiles.privateDirectory(directory).resolve(".rekindle-snapshot");
         try {
-            if (choice.point().isPresent()) {
-                choice.point().get().build(staged).result().notes().forEach(note -> user.note("note: " + note));
-            } else {
-                backups.download(entry, staged);
-            }
-            if (!user.confirms(
-                    List.of("Write " + choice.point().map(LogPoint::describe).orElse(backups.url(entry))
-                            + ", which is verified, to " + directory + " for the restore of " + distribution + "."),
-                    NodeUser.Consent.NONE)) {
+            selected.build(staged).result().notes().forEach(note -> user.note("note: " + note));
+            FileArchive files = files(distribution);
+            List<String> plan = new ArrayList<>(List.of("Write " + selected.describe() + ", which is verified, to "
+                    + directory + " for the restore of " + distribution + "."));
+            plan.addAll(BackupSource.warnings(selected));
+            if (!user.confirms(plan, NodeUser.Consent.NONE)) {
                 return NodeOutcome.DRY_RUN;
             }
             bumpRevision(staged);
@@ -94,16 +86,32 @@ record OwnRestore(BackupSource backups, BackupSource.Choice choice, Path directo
         }
     }
 
+    /** Returns what was built, which damage may have changed. */
+    private Chosen chosen() {
+        return selected.chosen().orElseThrow();
+    }
+
+    private FileArchive files(Distribution distribution) throws IOException, CommandFailedException {
+        CatalogueEntry entry = chosen().backup();
+        if (!entry.hasFiles() && (distribution == Distribution.OPENSHIFT || distribution == Distribution.K0S)) {
+            throw Refusals.refused(
+                    "FilesMissing",
+                    backups.url(entry) + " lacks the node's files, which the restore of " + distribution + " needs",
+                    "choose a backup that was taken with --control-plane, and with --recipient if it left its node");
+        }
+        return entry.hasFiles() ? FileArchive.parse(backups.files(entry)) : new FileArchive(new TreeMap<>());
+    }
+
     /** Writes the bump into the snapshot, since most of these restores have none. They check its trailing SHA-256. */
     private void bumpRevision(Path snapshot) throws IOException {
-        long revision = choice.revision();
+        long revision = chosen().revision();
         long highest = backups.memberships().stream()
                 .mapToLong(ClusterSituation.Membership::revision)
-                .reduce(choice.highestRevision(), Math::max);
+                .reduce(chosen().highestRevision(), Math::max);
         DatabaseEdit edit;
         try (BboltFile database = BboltFile.open(snapshot)) {
             edit = RestoredDatabase.bump(
-                    database, new RevisionBump(SnapshotRestore.bumpedRevision(highest, choice.entry()) - revision));
+                    database, new RevisionBump(SnapshotRestore.bumpedRevision(highest, chosen().backup()) - revision));
         }
         try (DiskFile file = new PosixDisk().open(snapshot)) {
             for (DatabaseWrite write : edit.writes()) {
@@ -144,7 +152,7 @@ record OwnRestore(BackupSource backups, BackupSource.Choice choice, Path directo
     }
 
     private List<String> openShift(Path staged, FileArchive files) throws IOException {
-        String time = OPENSHIFT_TIME.format(choice.entry().time());
+        String time = OPENSHIFT_TIME.format(chosen().backup().time());
         byte[] resources = files.renamed(path ->
                         below("/etc/kubernetes", path).filter(rest -> rest.startsWith("/static-pod-resources/")))
                 .toBytes();

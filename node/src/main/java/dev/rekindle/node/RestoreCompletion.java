@@ -3,7 +3,6 @@ package dev.rekindle.node;
 import dev.rekindle.etcd.MemberStatus;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.node.controlplane.LocalEtcd;
-import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.source.failure.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,8 +51,7 @@ record RestoreCompletion(Session session) {
             Path built = session.state().builtSnapshot(journal.joinTicket()).toRealPath();
             return () -> Files.newInputStream(built);
         }
-        CatalogueEntry entry = backups.byKey(journal.backup().orElseThrow());
-        return () -> backups.read(entry);
+        return backups.opener(journal.backup().orElseThrow());
     }
 
     /** Gives the snapshot to the other members until enough of them run for a quorum with this one. */

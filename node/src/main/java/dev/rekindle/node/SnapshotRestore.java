@@ -15,8 +15,9 @@ import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.manifest.ControlPlane;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.replay.ReplayResult;
+import dev.rekindle.repository.select.Chosen;
 import dev.rekindle.snapshot.TrailerPolicy;
-import dev.rekindle.source.TicketSource;
+import dev.rekindle.source.SelectedSnapshot;
 import dev.rekindle.source.failure.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,19 +45,17 @@ record SnapshotRestore(
     Optional<Journal> begin(Optional<Journal> interrupted)
             throws IOException, RestoreException, CommandFailedException, InterruptedException {
         refuseIfOthersServe(interrupted.isPresent());
-        BackupSource.Choice choice = backups.choose(session.user());
-        if (choice.point().isEmpty()) {
-            return begin(interrupted, choice, Optional.empty());
+        SelectedSnapshot selected = backups.select(request.command(session.root()));
+        if (request.point().isEmpty()) {
+            return begin(interrupted, selected, Optional.empty());
         }
-        session.user().note("building " + choice.point().get().describe());
+        session.user().note("building " + selected.describe());
         Path scratch = builtFile().resolveSibling("");
         new PosixDisk().deleteTree(scratch);
         try {
             DurableFiles.privateDirectory(scratch);
-            return begin(
-                    interrupted,
-                    choice,
-                    Optional.of(choice.point().get().build(builtFile()).result()));
+            // The build may get around damage with another base or state, so the plan follows it.
+            return begin(interrupted, selected, Optional.of(selected.build(builtFile()).result()));
         } finally {
             new PosixDisk().deleteTree(scratch);
         }
@@ -67,10 +66,11 @@ record SnapshotRestore(
     }
 
     private Optional<Journal> begin(
-            Optional<Journal> interrupted, BackupSource.Choice choice, Optional<ReplayResult> built)
+            Optional<Journal> interrupted, SelectedSnapshot selected, Optional<ReplayResult> built)
             throws IOException, RestoreException, CommandFailedException, InterruptedException {
-        CatalogueEntry entry = choice.entry();
-        Manifest manifest = BackupSource.manifest(entry);
+        Chosen choice = selected.chosen().orElseThrow();
+        CatalogueEntry entry = choice.backup();
+        Manifest manifest = choice.manifest();
         long revision = choice.revision();
         long bumped = bumpedRevision(Math.max(cluster.highestRevision(), choice.highestRevision()), entry);
         var ticket = new JoinTicket(
@@ -96,10 +96,10 @@ record SnapshotRestore(
                 && interrupted.filter(old -> old.request().equals(request)).isEmpty();
         Optional<NodeRoot> saved = savedFiles(entry);
         session.user().note("verifying and staging " + (built.isPresent() ? "it" : backups.url(entry)));
-        SnapshotSource source = built.isPresent() ? new FileSource(builtFile()) : backups.source(entry, session.user());
-        Expectations expectations = built.isPresent() ? ticket.expectations() : TicketSource.expectations(manifest);
+        SnapshotSource source = built.isPresent() ? new FileSource(builtFile()) : selected.stream().orElseThrow();
+        Expectations expectations = built.isPresent() ? ticket.expectations() : selected.expectations();
         return replace(journal, source, expectations, saved, checked -> {
-            List<String> plan = new ArrayList<>(describe(choice));
+            List<String> plan = new ArrayList<>(describe(selected));
             built.ifPresent(result -> result.notes().forEach(note -> plan.add("Note: " + note + ".")));
             plan.addAll(checked);
             plan.addAll(describe(ticket));
@@ -252,7 +252,7 @@ record SnapshotRestore(
                         <= members.size();
     }
 
-    private Optional<NodeRoot> savedFiles(CatalogueEntry entry) throws IOException {
+    private Optional<NodeRoot> savedFiles(CatalogueEntry entry) throws IOException, CommandFailedException {
         entry.filesDefect().ifPresent(defect -> session.user().note("warning: " + entry.key() + ": " + defect));
         if (!entry.hasFiles()) {
             return Optional.empty();
@@ -263,11 +263,12 @@ record SnapshotRestore(
         return Optional.of(root);
     }
 
-    private List<String> describe(BackupSource.Choice choice) throws IOException {
-        CatalogueEntry entry = choice.entry();
-        Manifest manifest = BackupSource.manifest(entry);
+    private List<String> describe(SelectedSnapshot selected) throws IOException, CommandFailedException {
+        Chosen choice = selected.chosen().orElseThrow();
+        CatalogueEntry entry = choice.backup();
+        Manifest manifest = choice.manifest();
         long revision = choice.revision();
-        Instant time = choice.point().map(at -> at.plan().time()).orElse(entry.time());
+        Instant time = choice.time();
         Duration age = age(time);
         String count = cluster.newerThan(revision)
                 .filter(member ->
@@ -275,9 +276,9 @@ record SnapshotRestore(
                 .map(member -> ": " + (member.revision() - revision) + " revisions")
                 .orElse("");
         List<String> plan = new ArrayList<>(List.of(
-                "Restore " + backups.url(entry) + (choice.point().isPresent() ? " with later changes" : "")
+                "Restore " + backups.url(entry) + (choice.replay().isPresent() ? " with later changes" : "")
                         + ", which is verified.",
-                (choice.point().isPresent() ? "That is the state at " : "It was taken at ")
+                (choice.replay().isPresent() ? "That is the state at " : "It was taken at ")
                         + time.truncatedTo(ChronoUnit.SECONDS) + ", "
                         + (age.toHours() == 0 ? "" : age.toHours() + " h ") + age.toMinutesPart()
                         + " min ago, at revision " + revision + ". Later writes are lost" + count + ".",
@@ -285,6 +286,7 @@ record SnapshotRestore(
         cluster.newerThan(revision)
                 .ifPresent(
                         member -> plan.add("The newer data of " + member.peer().name() + " is saved first."));
+        plan.addAll(BackupSource.warnings(selected));
         Optional<String> version =
                 StaticPod.find(machine.etcd().root(), StaticPod.API_SERVER).flatMap(StaticPod::tag);
         manifest.controlPlane()

@@ -4,6 +4,7 @@ import dev.rekindle.backup.keep.AgentFiles;
 import dev.rekindle.cli.store.BackupJob;
 import dev.rekindle.cli.store.BackupOptionsMixin;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.repository.manifest.ManifestSigner;
 import dev.rekindle.repository.manifest.ManifestVerifier;
 import dev.rekindle.repository.retention.RetentionPolicy;
 import dev.rekindle.timetable.Timetable;
@@ -27,7 +28,11 @@ record KeepTask(
         List<Path> verifyKeys) {
     /** Returns empty unless the backups are signed. It reads the keys anew, as each backup does. */
     Optional<ManifestVerifier> verifier() throws IOException {
-        return Optional.empty();
+        Optional<ManifestSigner> signer = backupOptions.signer();
+        return signer.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ManifestVerifier.of(
+                        verifyKeys, List.of(signer.get().publicKeyPem()), ManifestVerifier.Demand.REQUIRED));
     }
 
     KeepSource source() {

@@ -38,7 +38,7 @@ final class NodeRejoinCommand implements Subcommand {
 
     @Override
     public void run(Console console) throws Exception {
-        NodeRequest request = source.request(Optional.empty(), false, replaced, Optional.empty());
+        NodeRequest request = source.request(Optional.empty(), false, replaced, Optional.empty(), Optional.empty());
         options.run(console, false, commands -> commands.rejoin(request));
     }
 }

@@ -1,6 +1,5 @@
 package dev.rekindle.cli.node;
 
-import dev.rekindle.cli.snapshot.PointOptions;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
@@ -8,6 +7,7 @@ import dev.rekindle.node.NodeRequest;
 import dev.rekindle.node.controlplane.Distribution;
 import dev.rekindle.source.TypedPoint;
 import dev.rekindle.source.failure.ErrorReport;
+import dev.rekindle.source.flags.PointFlags;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -33,11 +33,11 @@ import picocli.CommandLine.Option;
             "  rekindle node restore --latest --distribution talos --write-to restore-input"
         })
 final class NodeRestoreCommand implements Subcommand {
-    @Option(names = "--latest", description = "Restore the newest verified backup.")
+    @Option(names = "--latest", description = "Restore the newest verified backup. Refused if etcd had lost its data by then.")
     private boolean latest;
 
     @Mixin
-    private final PointOptions at = new PointOptions();
+    private final PointFlags at = new PointFlags();
 
     @Option(
             names = "--join",
@@ -78,15 +78,18 @@ final class NodeRestoreCommand implements Subcommand {
 
     @Override
     public void run(Console console) throws Exception {
-        Optional<TypedPoint> point = at.parse(console);
-        if (join.isPresent() && (latest || point.isPresent() || onlyThisNode)) {
+        Optional<TypedPoint> point = at.point(console);
+        Optional<TypedPoint> before = TypedPoint.parseTime("--before", at.before(), console)
+                .map(time -> new TypedPoint(at.before(), Optional.of(time.toString()), Optional.empty(), Optional.empty()));
+        boolean selects = latest || before.isPresent() || point.isPresent();
+        if (join.isPresent() && (selects || onlyThisNode)) {
             throw ErrorReport.usage(
-                            "--join cannot be combined with --latest, --at or --only-this-node",
+                            "--join cannot be combined with --latest, --before, --at or --only-this-node",
                             "run the command as the first node has printed it")
                     .asException();
         }
-        Optional<NodeRequest> request = latest || point.isPresent() || join.isPresent() || source.namesBackup()
-                ? Optional.of(source.request(join, onlyThisNode, Optional.empty(), point))
+        Optional<NodeRequest> request = selects || join.isPresent() || source.namesBackup()
+                ? Optional.of(source.request(join, onlyThisNode, Optional.empty(), point, before))
                 : Optional.empty();
         if (request.isEmpty() && onlyThisNode) {
             throw ErrorReport.usage("--only-this-node names no backup", "add --latest or --from")

@@ -1,16 +1,13 @@
 package dev.rekindle.cli.node;
 
-import dev.rekindle.cli.store.DecryptKeyOptions;
-import dev.rekindle.cli.store.StoreArgument;
-import dev.rekindle.cli.store.TrustOptions;
 import dev.rekindle.cli.terminal.PathConverter;
 import dev.rekindle.node.NodeRequest;
 import dev.rekindle.objectstore.url.StoreUrl;
-import dev.rekindle.source.KeyFiles;
 import dev.rekindle.source.Stores;
 import dev.rekindle.source.TypedPoint;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
+import dev.rekindle.source.flags.KeyFlags;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -21,23 +18,14 @@ import picocli.CommandLine.Option;
 /** The options that lead to backups, and those of an empty machine. */
 final class SourceOptions {
     @Option(
-            names = "--recovery-file",
-            paramLabel = "FILE",
-            description = "Take the location of the backups and their keys from this file (rekindle key recovery).")
-    private Optional<Path> recoveryFile = Optional.empty();
-
-    @Option(
             names = "--from",
-            paramLabel = "URL",
+            paramLabel = "PLACE",
             description =
-                    "A backup, or a directory for its newest one (default: the recovery file's, or file:///var/lib/rekindle/).")
+                    "The path or URL of a backup, or of a directory (default: the recovery file's, or /var/lib/rekindle).")
     private Optional<String> from = Optional.empty();
 
     @Mixin
-    private final TrustOptions trust = new TrustOptions();
-
-    @Mixin
-    private final DecryptKeyOptions decryption = new DecryptKeyOptions();
+    private final KeyFlags keys = new KeyFlags();
 
     @Option(
             names = "--name",
@@ -57,7 +45,8 @@ final class SourceOptions {
     }
 
     NodeRequest request(
-            Optional<String> join, boolean onlyThisNode, Optional<String> replaced, Optional<TypedPoint> point)
+            Optional<String> join, boolean onlyThisNode, Optional<String> replaced, Optional<TypedPoint> point,
+            Optional<TypedPoint> before)
             throws CommandFailedException {
         if (name.filter(text -> !text.matches("[a-z0-9]([-a-z0-9.]*[a-z0-9])?")).isPresent()) {
             throw ErrorReport.usage("--name is not the name of a Node", "use lower-case letters, digits, '-' and '.'")
@@ -69,27 +58,27 @@ final class SourceOptions {
             throw ErrorReport.usage("--address is not an IP address", "pass one such as 10.0.0.4")
                     .asException();
         }
-        KeyFiles keys = trust.and(decryption);
         return new NodeRequest(
                 url(),
-                recoveryFile.map(SourceOptions::absolute),
-                keys.verifying().stream().map(SourceOptions::absolute).toList(),
-                keys.decrypting().stream().map(SourceOptions::absolute).toList(),
+                keys.recoveryFile().map(SourceOptions::absolute),
+                keys.verifyKeys().stream().map(SourceOptions::absolute).toList(),
+                keys.decryptKeys().stream().map(SourceOptions::absolute).toList(),
                 join,
                 onlyThisNode,
                 name,
                 address,
                 replaced,
-                point);
+                point,
+                before);
     }
 
-    /** Also takes a path, since the backups are on this machine. */
+    /** A journal stores it, so a path becomes an absolute URL. */
     private Optional<String> url() throws CommandFailedException {
         if (from.isEmpty()) {
             return from;
         }
         if (from.get().isBlank() || from.get().contains("://")) {
-            StoreUrl _ = StoreArgument.parse(from.get());
+            StoreUrl _ = Stores.parse(from.get());
             return from;
         }
         return Optional.of(Stores.urlOf(new PathConverter().convert(from.get())).toString());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.backup.BackupListener;
 import dev.rekindle.backup.BackupPipeline;
+import dev.rekindle.cli.CommandLineRun;
 import dev.rekindle.cli.store.BackupJob;
 import dev.rekindle.cli.store.BackupOptionsMixin;
 import dev.rekindle.cli.terminal.Console;
@@ -33,6 +34,7 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -42,7 +44,6 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Tests the backup loop with an accelerated clock. */
-@Core
 class BackupLoopIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int FASTER = 1000;
@@ -55,9 +56,13 @@ class BackupLoopIT {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
+    private final List<String> flags = new ArrayList<>();
+    private final List<Path> verifyKeys = new ArrayList<>();
+
     @TempDir
     private Path directory = Path.of("");
 
+    @Core
     @Test
     void prunesWhenSpaceIsLowButKeepsNewest(@EtcdBinary EtcdProcess etcd) throws Exception {
         etcd.api().put("k", "v");
@@ -87,7 +92,33 @@ class BackupLoopIT {
         assertThat(names()).contains(newest).hasSize(2);
     }
 
+    @Test
+    void countsOnlySignedBackupsIfItSigns(@EtcdBinary EtcdProcess etcd, @TempDir Path keys) throws Exception {
+        backUp(etcd, start.minus(Duration.ofHours(50)));
+        backUp(etcd, start.minus(Duration.ofMinutes(1)));
+        List<String> unsigned = names();
+        for (String key : List.of("old", "new")) {
+            CommandLineRun.of("key", "generate", "--signing", "--private", keys.resolve(key), "--public", keys.resolve(key + ".pub"))
+                    .orFail();
+        }
+        flags.add("--sign-key=" + keys.resolve("old"));
+        backUp(etcd, start.minus(Duration.ofHours(40)));
+        String rotated = names().get(1);
+        flags.set(0, "--sign-key=" + keys.resolve("new"));
+        verifyKeys.add(keys.resolve("old.pub"));
+
+        // The unsigned backup of a minute ago must not count as this one.
+        runUntilABackup(etcd, onceAYear(start.minus(Duration.ofHours(1))), FreeSpaceCheck.DISABLED);
+        Thread thread = run(etcd, Timetable.of("@every 15m", ZoneOffset.UTC), FreeSpaceCheck.DISABLED, clock);
+        awaitOutput("removed " + rotated);
+        end(thread);
+
+        assertThat(names()).containsAll(unsigned);
+        assertThat(output()).contains("neither counted nor deleted (2,");
+    }
+
     /** A clock that was a year ahead must not suspend backups for a year. */
+    @Core
     @Test
     void ignoresBackupDatedInFuture(@EtcdBinary EtcdProcess etcd) throws Exception {
         backUp(etcd, start.minus(Duration.ofDays(2)));
@@ -99,6 +130,7 @@ class BackupLoopIT {
     }
 
     /** Simulates a node that boots with its clock ahead and synchronizes it later. */
+    @Core
     @Test
     void reschedulesWhenClockMovesBack(@EtcdBinary EtcdProcess etcd) throws Exception {
         Instant due = start.truncatedTo(ChronoUnit.HOURS);
@@ -134,7 +166,7 @@ class BackupLoopIT {
                         Optional.empty(),
                         false,
                         Optional.empty(),
-                        List.of()),
+                        verifyKeys),
                 new Console(Streams.plain(InputStream.nullInputStream(), out, out), new OutputOptions()),
                 time);
         return Thread.ofPlatform().name("keeper").start(() -> runUntilInterrupted(loop));
@@ -153,7 +185,7 @@ class BackupLoopIT {
 
     private BackupOptionsMixin backupOptions() {
         var backupOptions = new BackupOptionsMixin();
-        CommandLine.populateCommand(backupOptions, "--to", directory.toUri().toString());
+        CommandLine.populateCommand(backupOptions, Stream.concat(Stream.of("--to=" + directory.toUri()), flags.stream()).toArray(String[]::new));
         return backupOptions;
     }
 
@@ -175,7 +207,7 @@ class BackupLoopIT {
 
     private void backUp(EtcdProcess etcd, Instant time) throws Exception {
         try (FileStore store = FileStore.open(directory)) {
-            var _ = new BackupPipeline(store, BackupListener.SILENT, () -> time)
+            var _ = new BackupPipeline(store, backupOptions().signer(), BackupListener.SILENT, () -> time)
                     .run(backupOptions().request(job(etcd), time));
         }
     }

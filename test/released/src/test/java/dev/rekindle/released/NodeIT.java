@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rekindle.node.NodeHistory;
+import dev.rekindle.node.controlplane.NodeRoot;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
@@ -49,6 +52,8 @@ class NodeIT {
     void resumesInterruptedRestoreAndUndoesBoth(Release release) throws IOException {
         install(release);
         JsonNode recorded = journals();
+        List<HistoryRecord> restores = NodeHistory.read(new NodeRoot(path("")));
+        assertThat(restores).hasSize(2);
 
         try (var lock = ServerSocketChannel.open()) {
             Await.pollSlowly("another run of this test to end", Duration.ofMinutes(5), () -> bind(lock));
@@ -66,6 +71,10 @@ class NodeIT {
             }
         }
 
+        assertThat(NodeHistory.read(new NodeRoot(path(""))))
+                .containsAll(restores)
+                .filteredOn(record -> record.kind() == HistoryRecord.Kind.UNDONE)
+                .hasSize(2);
         // The current build has rewritten both journals, which shows the fields that it understands.
         assertThat(journals().findValuesAsText("phase")).containsExactly("UNDONE", "UNDONE");
         assertThat(JsonComparison.losses(recorded, journals(), Set.of("phase")))
