@@ -11,6 +11,9 @@ import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.RunningCommand;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -116,6 +119,57 @@ class KubeadmIT {
 
     @Test
     @Order(5)
+    void tellsAnUndoFromLostData() {
+        String end = "rekindle node restore --at end";
+        String agreed = " --yes --roll-back -o json";
+        try (RunningCommand keep = cluster.start("m1", "exec rekindle keep --control-plane --continuous")) {
+            awaitOutput(keep, "backed up: ");
+            cluster.run("m1", "kubectl create configmap kept");
+            cluster.run("m1", RESTORE + agreed);
+            cluster.run("m1", UNDO);
+            cluster.run("m1", page("Back up", 0) + " --name manual");
+
+            assertThat(cluster.run("m1", "rekindle drill --from /var/lib/rekindle").out())
+                    .containsPattern("Secrets read [1-9]");
+            // The recorder needs some seconds to get past that backup.
+            CommandResult planned = cluster.run("m1", """
+                    for _ in $(seq 12); do
+                      if %s --dry-run -o json >plan.json && grep -q 'with later changes' plan.json; then break; fi
+                      sleep 5
+                    done
+                    cat plan.json
+                    """.formatted(end));
+            assertThat(planned.json().path("plan").toString())
+                    .as(planned.toString())
+                    .contains("with later changes", "WARNING: this cluster works")
+                    .containsOnlyOnce("WARNING");
+
+            cluster.run("m1", RESTORE + agreed);
+            // A restored etcd has a revision of ten digits or more.
+            Pattern emptied = Pattern.compile("backed up: .*, revision \\d{1,9},");
+            LongSupplier backups = () -> emptied.matcher(keep.output()).results().count();
+            long before = backups.getAsLong();
+            cluster.loseData("m1");
+            Await.pollSlowly(
+                    "a backup of the empty etcd", TIMEOUT, () -> backups.getAsLong() > before, keep::output);
+
+            assertThat(advice(cluster.tryRun("m1", end + agreed))).contains("--from");
+            cluster.run("m1", advice(cluster.tryRun("m1", RESTORE + agreed)) + " --yes");
+        }
+        cluster.run("m1", "kubectl delete configmap kept");
+        cluster.assertOriginalObjects("m1");
+    }
+
+    /** Returns the first command that the refusal of an ambiguous backup prints. */
+    private static String advice(CommandResult refused) {
+        assertThat(refused.json().at("/error/reason").asText()).as(refused.toString()).isEqualTo("BackupAmbiguous");
+        Matcher command = Pattern.compile("rekindle node restore [^(]+").matcher(refused.json().at("/error/next").asText());
+        assertThat(command.find()).as(refused.toString()).isTrue();
+        return command.group();
+    }
+
+    @Test
+    @Order(6)
     void restoresByHand() {
         String backup = cluster.run("m1", page("Back up", 0) + " -o json")
                 .json()
@@ -136,7 +190,7 @@ class KubeadmIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void rebuildsAnEmptyMachineAtTheOldAndAtANewAddress() {
         cluster.backUpToBucket("m1");
         for (String machine : List.of("m1", "m4")) {
