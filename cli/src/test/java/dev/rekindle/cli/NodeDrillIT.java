@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.backup.keep.AgentFiles;
 import dev.rekindle.backup.keep.KeptDrills;
+import dev.rekindle.drill.DrillFiles;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.RunningCommand;
@@ -49,12 +52,15 @@ class NodeDrillIT {
         host.rekindle("node", "undo", "--yes").orFail();
         Object[] drill = {"drill", "--from", backups, "--etcd", etcd.resolveSibling("")};
 
-        // Only the journals know of the undo so far.
-        assertThat(host.rekindle(drill).orFail().out()).contains("key first-");
-        assertThat(keepDrill().message()).startsWith("restored first-").contains("was undone");
-
         backUp("later");
-        assertThat(CommandLineRun.of(drill).orFail().out()).as("on another machine").contains("key later-");
+        assertThat(CommandLineRun.of(drill).orFail().out()).as("by the store's records").contains("key later-");
+
+        try (var others = Files.newDirectoryStream(backups, "{node,later}-*")) {
+            others.forEach(DrillFiles::delete);
+        }
+        DrillFiles.delete(backups.resolve(BackupKeys.historyOf(ObjectPrefix.ROOT).value()));
+        assertThat(host.rekindle(drill).orFail().out()).as("by the journals").contains("key first-");
+        assertThat(keepDrill().message()).startsWith("restored first-").contains("was undone");
     }
 
     @Test
