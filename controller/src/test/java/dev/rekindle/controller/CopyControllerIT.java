@@ -1,5 +1,16 @@
 package dev.rekindle.controller;
 
+import dev.rekindle.repository.history.HistoryRecord;
+import java.util.Optional;
+import java.nio.file.Path;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.repository.BackupKeys;
+import java.nio.file.Files;
+import java.time.Instant;
+import dev.rekindle.objectstore.ObjectPrefix;
+import org.junit.jupiter.api.io.TempDir;
+import dev.rekindle.repository.catalogue.StoredHistory;
+import java.io.IOException;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,6 +43,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import dev.rekindle.objectstore.file.FileStore;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -127,6 +139,25 @@ class CopyControllerIT {
                 "nightly",
                 "free to go",
                 _ -> site.get("nightly").getMetadata().getFinalizers().isEmpty());
+    }
+
+    @Test
+    void historyGoesWithTheCopy(@TempDir Path directory) throws IOException {
+        String from = site.destination(first);
+        String to = site.destination(second);
+        backup("one", from, to);
+        var key = new ObjectKey("production/" + requireNonNull(awaitCopied("one").object()).key());
+        try (var store = FileStore.open(directory)) {
+            StoredHistory.publish(
+                    store, BackupKeys.directoryOf(key), HistoryRecord.undone(Instant.now(), "aa"), Optional.empty());
+            ObjectKey record = store.list(ObjectPrefix.ROOT).objects().getFirst().key();
+            first.server().requests().put(first.name(), record.value(), Files.readAllBytes(store.path(record)));
+        }
+
+        backup("two", from, to);
+
+        awaitCopied("two");
+        assertThat(keys(second)).anyMatch(name -> name.endsWith(".record"));
     }
 
     @Test

@@ -154,6 +154,7 @@ final class CopyTask extends AttemptTask {
             var signature = CopySignature.of(from.verifier(), to.signer());
             var history = new LinkedHashSet<>(
                     Mirror.trustedHistory(from.store(), BackupKeys.directoryOf(keys.object()), signature).records());
+            history.addAll(services.history(backup));
             var request = new CopyRequest(
                     keys,
                     keys,

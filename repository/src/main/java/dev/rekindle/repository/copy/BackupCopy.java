@@ -1,5 +1,8 @@
 package dev.rekindle.repository.copy;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.rekindle.repository.manifest.ManifestJson;
 import dev.rekindle.repository.encoding.ObjectEncoding;
 import dev.rekindle.repository.encoding.EncodedUpload;
 import dev.rekindle.repository.catalogue.StoredHistory;
@@ -252,7 +255,7 @@ public final class BackupCopy {
             when parsed.signature() instanceof BadSignature bad ->
                 throw new CopyException(Reason.SIGNATURE, bad.reason());
             case Reading.Parsed parsed
-            when !parsed.lossless() ->
+            when !parsed.lossless() && hasUnknownFields(manifest) ->
                 throw new CopyException(
                         Reason.SOURCE_INCOMPLETE,
                         name(manifest.key()) + " has fields that this version of rekindle does not know, and a copy"
@@ -263,6 +266,18 @@ public final class BackupCopy {
                 yield source;
             }
         };
+    }
+
+    /** A manifest that is only formatted in another way loses nothing. */
+    private boolean hasUnknownFields(StoredObject manifest) throws IOException {
+        try (InputStream in = Channels.newInputStream(from.read(manifest.key(), manifest.version(), ByteRange.ALL))) {
+            ManifestJson.newMapper()
+                    .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .readValue(in.readNBytes(ManifestJson.MAX_BYTES), Manifest.class);
+            return false;
+        } catch (JsonProcessingException _) {
+            return true;
+        }
     }
 
     private void requireRecorded(CopyRequest request, StoredObject manifest) throws CopyException {

@@ -170,6 +170,16 @@ class BackupCopyIT {
     }
 
     @Test
+    void copiesAReformattedManifest() throws IOException {
+        Path manifest = from.path(source.manifest());
+        Files.writeString(manifest, Files.readString(manifest).replace("\n", ""));
+
+        copy(source, TARGET, DROP);
+
+        assertThat(to.head(TARGET.manifest())).isPresent();
+    }
+
+    @Test
     void neverOverwritesDestination() throws IOException {
         for (ObjectKey taken : List.of(TARGET.object(), TARGET.manifest())) {
             StoredObject there = new StoredBackups(to).putObject(taken, "mine".getBytes(StandardCharsets.UTF_8));
