@@ -28,10 +28,6 @@
       <artifactId>rekindle-repository</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.rekindle</groupId>
-      <artifactId>rekindle-drill-checks</artifactId>
-    </dependency>
-    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -5,7 +5,6 @@ import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
-import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.repository.catalogue.DruidDeltas;
 import dev.rekindle.repository.log.RestorePoint;
 import dev.rekindle.repository.select.Selector;
@@ -20,45 +19,6 @@ import java.util.stream.Stream;
 
 /** What the user wants done with the delta snapshots that follow a full snapshot of etcd-druid. */
 public record Increments(boolean ignored, boolean replayed) {
-    /**
-     * Returns the replay of a full snapshot's increments, if the user asks for it.
-     *
-     * @param source a path or a store URL
-     * @param point by default the end
-     * @param verifiesSignature whether the user requires a signature
-     */
-    public Optional<Replay> replay(
-            String source, Optional<RestorePoint> point, boolean verifiesSignature, Caller caller)
-            throws CommandFailedException {
-        if (!replayed) {
-            return Optional.empty();
-        }
-        if (ignored || verifiesSignature) {
-            throw ErrorReport.usage(
-                            "--replay-increments cannot be combined with "
-                                    + (ignored
-                                            ? "--ignore-increments"
-                                            : "--verify-key, because etcd-druid signs nothing"),
-                            "omit one of them")
-                    .asException();
-        }
-        try {
-            if (!Stores.isHttp(source)) {
-                StoreUrl url = StoreUrl.isStoreUrl(source) ? StoreUrl.parse(source) : Stores.urlOf(Path.of(source));
-                if (url.path().matches("(.*/)?Full-[^/]*")) {
-                    return Optional.of(Replay.ofIncrements(url, point.orElseGet(RestorePoint.AtEnd::new), caller));
-                }
-            }
-        } catch (IllegalArgumentException e) {
-            throw ErrorReport.usage(String.valueOf(e.getMessage()), "see docs/how-to/stores.md")
-                    .asException();
-        }
-        throw ErrorReport.usage(
-                        "--replay-increments requires a full snapshot of etcd-druid in a directory or store",
-                        "specify its Full-… file")
-                .asException();
-    }
-
     /** Selects a full snapshot with its increments, by default all of them. */
     SelectedSnapshot select(Source source, Selector selector) throws IOException, CommandFailedException, UsageException {
         Place place = source.place();
@@ -101,7 +61,7 @@ public record Increments(boolean ignored, boolean replayed) {
     }
 
     /** Checks a stored snapshot. Only etcd-druid's needs a listing, and a directory may contain millions of objects. */
-    public void requireNone(ObjectStore store, ObjectKey key) throws IOException, CommandFailedException {
+    void requireNone(ObjectStore store, ObjectKey key) throws IOException, CommandFailedException {
         if (key.name().startsWith("Full-")) {
             requireNone(key.name(), DruidDeltas.in(store, ObjectPrefix.ROOT));
         }

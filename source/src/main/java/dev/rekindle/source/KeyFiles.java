@@ -1,12 +1,9 @@
 package dev.rekindle.source;
 
 import dev.rekindle.common.keys.RecoveryFile;
-import dev.rekindle.objectstore.ObjectPrefix;
-import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.repository.encoding.DataKey;
 import dev.rekindle.repository.encoding.KeyCheck;
 import dev.rekindle.repository.encoding.PrivateKeys;
-import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.manifest.ManifestVerifier;
 import dev.rekindle.repository.manifest.ManifestVerifier.Demand;
@@ -86,11 +83,6 @@ public final class KeyFiles {
     /** Unwraps and checks the backup's data key. Returns empty if the backup is not encrypted. */
     public Optional<DataKey> dataKey(Manifest manifest) throws IOException {
         return KeyCheck.dataKey(manifest, privateKeys());
-    }
-
-    /** Opens the change log of a backup directory with these keys. */
-    public ChangeLog log(ObjectStore store, ObjectPrefix directory) throws IOException {
-        return new ChangeLog(store, directory, verifier(), privateKeys());
     }
 
     List<PrivateKeys> privateKeys() throws IOException {

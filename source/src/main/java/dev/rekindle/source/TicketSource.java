@@ -13,7 +13,6 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ReadTicket;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.url.StoreUrl;
-import dev.rekindle.repository.encoding.DataKey;
 import dev.rekindle.repository.encoding.TicketValues;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.source.failure.CommandFailedException;
@@ -29,26 +28,13 @@ public final class TicketSource {
 
     private TicketSource() {}
 
-    /**
-     * Creates a source that renews its ticket on expiry. The store may be closed while the source is in use.
-     *
-     * @param url the backup's URL, to reopen its store
-     * @param key the decryption key, or empty if the backup is not encrypted
-     * @throws IOException if the store issues no ticket or the key is wrong
-     */
-    public static SnapshotSource of(BackupFinder.OpenBackup found, StoreUrl url, Optional<DataKey> key, Caller caller)
-            throws IOException {
-        StoredObject object = found.entry().object().orElseThrow();
-        return source(found.store(), object, url, TicketValues.of(found.manifest(), key), caller);
-    }
-
     /** Creates a source for the stored bytes, without decoding. */
     public static SnapshotSource stored(ObjectStore store, StoredObject object, StoreUrl url, Caller caller)
             throws IOException {
         return source(store, object, url, new TicketContent(), caller);
     }
 
-    /** Takes the way of the init container's ticket, so that both restores connect alike. */
+    /** Takes the way of the init container's ticket, so that both restores connect alike. It outlives the open store. */
     static SnapshotSource source(
             ObjectStore store, StoredObject object, StoreUrl url, TicketContent encoding, Caller caller)
             throws IOException {

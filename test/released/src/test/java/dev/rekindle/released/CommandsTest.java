@@ -27,6 +27,10 @@ class CommandsTest {
     /** Matches all names of a flag at the start of a help line. */
     private static final Pattern FLAG = Pattern.compile("(?m)^ +(-[\\w-]+(?:, -[\\w-]+)*)");
 
+    /** These commands never had the flag. It was recorded because it began a wrapped line in the help of --decrypt-key. */
+    private static final Pattern NEVER_A_FLAG =
+            Pattern.compile("(verify|restore|drill|log|key recovery|snapshot build)\t--recipient");
+
     private final Map<String, Set<String>> known = new HashMap<>();
 
     @ParameterizedTest
@@ -52,7 +56,7 @@ class CommandsTest {
             String command = program + " " + released[0];
             List<String> help = List.of((released[0] + " --help").split(" "));
             Set<String> flags = known.computeIfAbsent(command, _ -> flags(command, run.apply(help)));
-            if (!flags.contains(released[1])) {
+            if (!flags.contains(released[1]) && !NEVER_A_FLAG.matcher(line).matches()) {
                 missing.add(command + " " + released[1]);
             }
         }
