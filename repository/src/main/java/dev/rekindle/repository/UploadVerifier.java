@@ -60,7 +60,7 @@ final class UploadVerifier {
     }
 
     private void readBack(StoredObject object, Consumer<ByteBuffer> sink) throws IOException {
-        ByteBuffer buffer = AlignedBuffers.allocate(BUFFER_BYTES);
+        ByteBuffer buffer = AlignedBuffers.allocate(Math.clamp(object.size(), 1, BUFFER_BYTES));
         try (ReadableByteChannel channel = store.read(object.key(), object.version(), ByteRange.ALL)) {
             while (channel.read(buffer) >= 0) {
                 buffer.flip();

@@ -64,7 +64,7 @@ public record CatalogueEntry(
 
     /** Returns the key of the object, or else of the manifest, or else of the signature. */
     public ObjectKey key() {
-        return parts().findFirst().orElseThrow().key();
+        return object.or(() -> manifest).or(() -> signature).orElseThrow().key();
     }
 
     /** Returns the key up to its last {@code /}, or an empty string. The backups of a cluster share a directory. */

@@ -36,8 +36,12 @@ public final class LogException extends IOException {
     }
 
     private LogException(Damage damage) {
-        super(damage.explanation() + "; restore a time before it, or after the next full backup");
-        this.reason = Reason.DAMAGED;
+        this(Reason.DAMAGED, damage, "restore a time before it, or after the next full backup");
+    }
+
+    private LogException(Reason reason, Damage damage, String advice) {
+        super(damage.explanation() + "; " + advice);
+        this.reason = reason;
         this.damage = Optional.of(damage);
     }
 
@@ -48,6 +52,13 @@ public final class LogException extends IOException {
     /** Reports a full backup that does not match its manifest. */
     public static LogException damagedBase(String explanation) {
         return new LogException(new Damage(Optional.empty(), explanation));
+    }
+
+    /** Reports a full backup of another etcd that had the same cluster ID and revision. */
+    public static LogException foreignBase(long revision) {
+        String explanation = "the full backup and the recorded changes differ at revision " + revision
+                + ", so they are not of one history";
+        return new LogException(Reason.MISMATCH, new Damage(Optional.empty(), explanation), "restore a full backup alone");
     }
 
     /** Returns the damaged object, if one is to blame. */

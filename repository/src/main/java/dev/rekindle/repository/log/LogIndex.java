@@ -22,6 +22,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A listing of a change log, matched with the backups beside it. It reads few headers and no changes, so it needs no private key
@@ -45,6 +46,11 @@ public final class LogIndex {
     private final List<CatalogueEntry> suspects;
     private final Map<SegmentId, SegmentHeader> headers = new HashMap<>();
     private final NavigableMap<SegmentId, LogException> damaged = new TreeMap<>();
+
+    /** Both are kept until more damage is found. */
+    private @Nullable List<SegmentRun> knownRuns;
+
+    private @Nullable List<RestorableRun> knownParts;
 
     private LogIndex(ChangeLog log, List<ListedSegment> listed, Collection<CatalogueEntry> entries) {
         this.log = log;
@@ -85,6 +91,8 @@ public final class LogIndex {
     /** Leaves out a segment whose damage only a reader of its changes could find. */
     public void exclude(SegmentId segment, LogException damage) {
         damaged.put(segment, damage);
+        knownRuns = null;
+        knownParts = null;
     }
 
     /** Returns the log. */
@@ -109,6 +117,9 @@ public final class LogIndex {
 
     /** Returns the unbroken parts of the log, oldest first, with or without a backup. */
     public List<SegmentRun> runs() throws IOException {
+        if (knownRuns != null) {
+            return knownRuns;
+        }
         var runs = new ArrayList<SegmentRun>();
         for (List<ListedSegment> run : SegmentRun.split(
                 listed.stream().filter(each -> !damaged.containsKey(each.id())).toList())) {
@@ -124,7 +135,8 @@ public final class LogIndex {
                 runs.add(new SegmentRun(run.subList(start, end), this::header));
             }
         }
-        return runs;
+        knownRuns = List.copyOf(runs);
+        return knownRuns;
     }
 
     /** Returns what can be restored. */
@@ -174,7 +186,10 @@ public final class LogIndex {
 
     /** Returns the runs that have a backup, oldest first. */
     public List<RestorableRun> restorable() throws IOException {
-        return aroundDamage(() -> {
+        if (knownParts != null) {
+            return knownParts;
+        }
+        knownParts = aroundDamage(() -> {
             List<SegmentRun> runs = runs();
             var bases = new HashMap<SegmentRun, List<CatalogueEntry>>();
             for (CatalogueEntry backup : backups) {
@@ -201,8 +216,9 @@ public final class LogIndex {
                     parts.add(new RestorableRun(run, own, range(run, own.getFirst())));
                 }
             }
-            return parts;
+            return List.copyOf(parts);
         });
+        return knownParts;
     }
 
     private static Range range(SegmentRun run, CatalogueEntry base) throws IOException {
@@ -309,7 +325,7 @@ public final class LogIndex {
     }
 
     private LogException remember(ListedSegment segment, LogException damage) {
-        damaged.put(segment.id(), damage);
+        exclude(segment.id(), damage);
         return damage;
     }
 

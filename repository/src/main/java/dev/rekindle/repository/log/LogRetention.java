@@ -33,6 +33,10 @@ public record LogRetention(Set<ObjectKey> bases, List<ListedSegment> expired) {
 
     /** Plans without changing anything. */
     public static LogRetention plan(LogIndex index, Instant now, Duration window) throws IOException {
+        return index.aroundDamage(() -> planOnce(index, now, window));
+    }
+
+    private static LogRetention planOnce(LogIndex index, Instant now, Duration window) throws IOException {
         List<RestorableRun> parts = index.restorable();
         if (index.backups().isEmpty()) {
             return new LogRetention(Set.of(), List.of());

@@ -8,6 +8,9 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Consecutive segments with at least one backup.
@@ -66,6 +69,14 @@ public record RestorableRun(SegmentRun run, List<CatalogueEntry> bases, RestoreW
                                 + " (revision " + before.revision() + ") and "
                                 + RestoreWindow.roundUp(next.answered()) + " (revision " + next.revision()
                                 + "), so the earlier one is restored; name a revision to restore one in between"));
+    }
+
+    /** Leaves out backups from outside the recording that only repeat a revision. They may be of a restored or emptied etcd. */
+    public RestorableRun withOwnBases() {
+        Predicate<CatalogueEntry> inside = base -> run.distance(LogIndex.manifest(base)).isZero();
+        Set<Long> revisions = bases.stream().filter(inside).map(LogIndex::revision).collect(Collectors.toSet());
+        return new RestorableRun(
+                run, bases.stream().filter(inside.or(base -> !revisions.contains(LogIndex.revision(base)))).toList(), range);
     }
 
     /** Plans the replay of a revision onto the newest base up to it. */

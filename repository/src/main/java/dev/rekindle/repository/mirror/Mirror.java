@@ -1,36 +1,36 @@
 package dev.rekindle.repository.mirror;
 
-import dev.rekindle.repository.manifest.ManifestVerifier;
-import dev.rekindle.repository.copy.CopyRequest;
-import java.util.function.Predicate;
-import dev.rekindle.repository.copy.BackupCopy;
-import dev.rekindle.repository.catalogue.Listing;
 import dev.rekindle.objectstore.ObjectPrefix;
-import dev.rekindle.repository.history.History;
-import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoredObject;
-import java.util.Optional;
-import dev.rekindle.repository.log.SegmentFile;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
+import dev.rekindle.repository.catalogue.Listing;
 import dev.rekindle.repository.catalogue.StoredHistory;
-import java.util.function.LongConsumer;
-import java.util.HashSet;
-import dev.rekindle.repository.log.LogRetention;
-import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.copy.BackupCopy;
+import dev.rekindle.repository.copy.CopyRequest;
 import dev.rekindle.repository.copy.CopyResult;
 import dev.rekindle.repository.copy.CopySignature;
+import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.history.History;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.LogCopy;
-import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.repository.log.LogIndex;
-import java.time.Duration;
-import java.util.Map;
+import dev.rekindle.repository.log.LogRetention;
+import dev.rekindle.repository.log.SegmentFile;
 import dev.rekindle.repository.manifest.ManifestSigner;
-import java.util.List;
-import dev.rekindle.objectstore.ObjectStoreException;
-import dev.rekindle.repository.catalogue.CatalogueEntry;
-import java.time.Instant;
-import dev.rekindle.repository.history.HistoryRecord;
+import dev.rekindle.repository.manifest.ManifestVerifier;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /** The steps that keep one directory up to date with another. Programs decide when each is due, and close the stores. */
 public final class Mirror {
@@ -124,6 +124,6 @@ public final class Mirror {
     /** Pins the bases of a target's window, and deletes the changes before it. Returns a deletion that the store denied. */
     public static Optional<ObjectStoreException> applyWindow(LogIndex target, Instant now, Duration window)
             throws IOException {
-        return target.aroundDamage(() -> LogRetention.plan(target, now, window)).applyAsAllowed(target.log());
+        return LogRetention.plan(target, now, window).applyAsAllowed(target.log());
     }
 }

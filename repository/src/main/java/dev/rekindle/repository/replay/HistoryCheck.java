@@ -89,10 +89,7 @@ final class HistoryCheck {
             if (revision.number() > base.revision()) {
                 apply(revision);
             } else if (!base.agreesWith(revision)) {
-                throw new LogException(
-                        LogException.Reason.MISMATCH,
-                        "the full backup and the recorded changes differ at revision " + revision.number()
-                                + ", so they are not of one history; restore a full backup alone");
+                throw LogException.foreignBase(revision.number());
             }
         }
         if (last < target) {

@@ -12,9 +12,12 @@ import dev.rekindle.repository.catalogue.SuspectMark;
 import dev.rekindle.repository.encoding.PrivateKeys;
 import dev.rekindle.repository.history.History;
 import dev.rekindle.repository.history.HistoryRecord;
+import dev.rekindle.repository.history.Observation;
 import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.LogException;
 import dev.rekindle.repository.log.LogIndex;
+import dev.rekindle.repository.log.LogOutline;
+import dev.rekindle.repository.log.RestorePoint;
 import dev.rekindle.repository.manifest.ManifestVerifier;
 import java.io.IOException;
 import java.time.Instant;
@@ -37,6 +40,7 @@ public final class Repository {
     private final List<PrivateKeys> keys;
     private final List<HistoryRecord> unpublished = new ArrayList<>();
     private final Map<ObjectPrefix, LogIndex> indexes = new HashMap<>();
+    private final Map<ObjectPrefix, List<Observation>> outlines = new HashMap<>();
     private final Set<ObjectKey> confirmedSuspects = new HashSet<>();
     private @Nullable Catalogue catalogue;
 
@@ -68,7 +72,7 @@ public final class Repository {
     /** Leaves out subdirectories, and the entries that fail a test. */
     public Repository only(Predicate<CatalogueEntry> test) throws IOException {
         Catalogue own = catalogue().withoutSubdirectories();
-        catalogue = own.withEntries(own.entries().stream().filter(test).toList());
+        use(own.withEntries(own.entries().stream().filter(test).toList()));
         return this;
     }
 
@@ -90,12 +94,21 @@ public final class Repository {
 
     /** Lists the change log of a directory. */
     public LogIndex index(ObjectPrefix directory) throws IOException {
-        LogIndex listed = indexes.get(directory);
-        LogIndex index = listed == null
-                ? LogIndex.of(log(directory), catalogue().entries())
-                : listed.with(catalogue().entries());
-        indexes.put(directory, index);
+        LogIndex index = indexes.get(directory);
+        if (index == null) {
+            index = LogIndex.of(log(directory), catalogue().entries());
+            indexes.put(directory, index);
+        }
         return index;
+    }
+
+    List<Observation> outline(ObjectPrefix directory) throws IOException {
+        List<Observation> outline = outlines.get(directory);
+        if (outline == null) {
+            outline = LogOutline.read(log(directory));
+            outlines.put(directory, outline);
+        }
+        return outline;
     }
 
     /** Returns the history that backups, timelines and records show. */
@@ -138,10 +151,15 @@ public final class Repository {
     }
 
     private void replace(CatalogueEntry changed) throws IOException {
-        catalogue = catalogue()
+        use(catalogue()
                 .withEntries(catalogue().entries().stream()
                         .map(each -> each.key().equals(changed.key()) ? changed : each)
-                        .toList());
+                        .toList()));
+    }
+
+    private void use(Catalogue changed) {
+        catalogue = changed;
+        indexes.replaceAll((_, index) -> index.with(changed.entries()));
     }
 
     /**
@@ -158,11 +176,17 @@ public final class Repository {
                     throw new RefusalException(
                             RefusalException.Kind.DAMAGED, e.damage().orElseThrow(() -> e).explanation(), List.of());
                 }
+                if (e.reason() == LogException.Reason.MISMATCH && selector instanceof Selector.At(RestorePoint.AtEnd())) {
+                    // That backup may be the newest data.
+                    throw e;
+                }
                 String damage = exclude(chosen.backup(), e);
                 try {
                     chosen = resolve(selector, rules);
                 } catch (RefusalException refusal) {
-                    throw new RefusalException(RefusalException.Kind.DAMAGED, damage, refusal.candidates());
+                    throw e.reason() == LogException.Reason.MISMATCH
+                            ? e
+                            : new RefusalException(RefusalException.Kind.DAMAGED, damage, refusal.candidates());
                 }
             }
         }

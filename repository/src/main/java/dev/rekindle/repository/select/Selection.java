@@ -101,7 +101,8 @@ public final class Selection {
             throw undone(newest(all));
         }
         Candidate chosen = newest(valid);
-        checkDoubt(chosen, true);
+        // A quiet etcd shows one state many times, and another etcd may have come in between.
+        checkDoubt(doubt(valid.getFirst()), chosen, true);
         Stream<Inventory.Unusable> passed = all.stream()
                 .filter(each ->
                         isUndone(each) || (each.isBackup() && chosen.isBackup() && each.revision() < chosen.revision()))
@@ -191,15 +192,7 @@ public final class Selection {
             return beforeUnrecorded(time);
         }
         Candidate found = newest(covering);
-        Optional<Doubt> overlap = history.overlap(found.source(), found.source().at(time, found.revision()));
-        if (overlap.isPresent()) {
-            throw refusal(overlap.get(), found);
-        }
-        requireOneHistory(
-                covering,
-                "contain " + time,
-                each -> each.source().lastRevision() < found.source().firstRevision()
-                        && each.source().directory().equals(found.source().directory()));
+        requireOneEtcdAt(time, covering, found);
         // A backup or another node's log may have seen more of a pause.
         Candidate chosen = found.moment().pause().isEmpty()
                 ? found
@@ -210,6 +203,18 @@ public final class Selection {
                 .map(pause -> chosen.equals(found) ? pause : earlier("the recording paused at " + time, chosen))
                 .ifPresent(warnings::add);
         return checkPoint(chosen);
+    }
+
+    private void requireOneEtcdAt(Instant time, List<Candidate> covering, Candidate found) throws RefusalException {
+        Optional<Doubt> overlap = history.overlap(found.source(), found.source().at(time, found.revision()));
+        if (overlap.isPresent()) {
+            throw refusal(overlap.get(), found);
+        }
+        requireOneHistory(
+                covering,
+                "contain " + time,
+                each -> each.source().lastRevision() < found.source().firstRevision()
+                        && each.source().directory().equals(found.source().directory()));
     }
 
     private Candidate beforeUnrecorded(Instant time) throws RefusalException {
@@ -357,7 +362,7 @@ public final class Selection {
     private Candidate checkPoint(Candidate chosen) throws RefusalException {
         boolean refuses = rules.contains(Rule.REFUSE_DOUBTFUL_POINT);
         if (!isUndone(chosen)) {
-            checkDoubt(chosen, refuses);
+            checkDoubt(doubt(chosen), chosen, refuses);
         } else if (refuses) {
             throw undone(chosen);
         } else {
@@ -381,8 +386,7 @@ public final class Selection {
         return history.doubt(candidate.state(), rules.contains(Rule.ONE_ETCD));
     }
 
-    private void checkDoubt(Candidate chosen, boolean refuses) throws RefusalException {
-        Optional<Doubt> doubt = doubt(chosen);
+    private void checkDoubt(Optional<Doubt> doubt, Candidate chosen, boolean refuses) throws RefusalException {
         if (doubt.isPresent() && refuses && doubt.get().needsChoice()) {
             throw refusal(doubt.get(), chosen);
         }

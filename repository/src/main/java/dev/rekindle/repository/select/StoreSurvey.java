@@ -8,10 +8,8 @@ import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.history.History;
 import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.repository.history.Observation;
-import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.LogException;
 import dev.rekindle.repository.log.LogIndex;
-import dev.rekindle.repository.log.LogOutline;
 import dev.rekindle.repository.log.ReplayPlan;
 import dev.rekindle.repository.log.RestorableRun;
 import dev.rekindle.repository.log.RestorePoint;
@@ -63,20 +61,20 @@ final class StoreSurvey {
                         index.window().gaps(),
                         index.lostEnd()));
             } else {
-                outline(repository.log(directory));
+                outline(repository, directory);
             }
         }
     }
 
     /** A full backup can be restored whatever is wrong with the log. */
-    private void outline(ChangeLog log) throws IOException {
+    private void outline(Repository repository, ObjectPrefix directory) throws IOException {
         try {
-            logs.add(new Inventory.Log(log.directory().value(), LogOutline.read(log), List.of(), Optional.empty()));
+            logs.add(new Inventory.Log(directory.value(), repository.outline(directory), List.of(), Optional.empty()));
         } catch (LogException | ObjectStoreException e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw e;
             }
-            warnings.add("the change log in " + log.location() + " was not read, and may have newer changes: "
+            warnings.add("the change log in " + catalogue.location() + directory + " was not read, and may have newer changes: "
                     + e.getMessage());
         }
     }
@@ -157,7 +155,8 @@ final class StoreSurvey {
                     .orElseThrow();
             return new Chosen(backup, Optional.empty(), highest, List.copyOf(warnings), result.newerChanges());
         }
-        ReplayPlan plan = run.plan(state.revision(), state.time(), highest);
+        // For the end, the newest backup is right whichever etcd it is of.
+        ReplayPlan plan = (limit().equals(Instant.MAX) ? run : run.withOwnBases()).plan(state.revision(), state.time(), highest);
         catalogue.entries().stream()
                 .filter(each -> each.state() instanceof BackupState.Suspect
                         && !each.time().isBefore(plan.base().time()))
@@ -186,6 +185,9 @@ final class StoreSurvey {
 
     /** The nodes of a control plane each have a log, and a restore may replace them all. Other logs must share a cluster. */
     private void requireLogsOfOneEtcd() throws RefusalException {
+        if (logs.size() < 2 || !(selector instanceof Selector.At)) {
+            return;
+        }
         List<Set<String>> clusters = logs.stream()
                 .map(log -> log.timelines().stream().map(Observation::clusterId).collect(Collectors.toSet()))
                 .filter(ids -> !ids.isEmpty())
@@ -195,9 +197,7 @@ final class StoreSurvey {
                 .flatMap(entry -> entry.state().readManifest())
                 .flatMap(Manifest::controlPlane)
                 .isPresent();
-        if (selector instanceof Selector.At
-                && !ofNodes
-                && clusters.stream().anyMatch(ids -> Collections.disjoint(ids, clusters.getFirst()))) {
+        if (!ofNodes && clusters.stream().anyMatch(ids -> Collections.disjoint(ids, clusters.getFirst()))) {
             throw new RefusalException(
                     RefusalException.Kind.SEVERAL_TIMELINES,
                     "there are several change logs, of different clusters: "
