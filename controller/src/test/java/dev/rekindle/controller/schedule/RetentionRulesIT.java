@@ -198,6 +198,11 @@ class RetentionRulesIT {
             rolledBack(fixture, restored);
 
             assertKept(fixture, "keepLast: 1, minVerified: 1", "2031-03-12T06");
+
+            // The next backup stores what the EtcdRestore knows.
+            takes(fixture, "2031-03-12T07");
+            fixture.site.client().resources(EtcdRestore.class).inNamespace(fixture.site.namespace()).delete();
+            assertKept(fixture, "keepHourly: 1, minVerified: 1", "2031-03-12T07");
         }
     }
 

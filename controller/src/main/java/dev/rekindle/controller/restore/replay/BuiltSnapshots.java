@@ -7,7 +7,7 @@ import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.ReplayReport;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotReports;
-import dev.rekindle.controller.restore.source.Refusals;
+import dev.rekindle.controller.restore.source.RefusalProblems;
 import dev.rekindle.controller.restore.source.SourceRequest;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
@@ -105,7 +105,7 @@ record BuiltSnapshots(SourceRequest request, OpenDestination open) {
                 return store(output, SnapshotBuilder.build(log, plan, scratch, output), Optional.of(chosen), tool);
             });
         } catch (RefusalException e) {
-            throw e.kind() == RefusalException.Kind.DAMAGED ? Refusals.of(e, open.name()) : changed(base, point);
+            throw e.kind() == RefusalException.Kind.DAMAGED ? RefusalProblems.of(e, open.name()) : changed(base, point);
         } catch (IOException e) {
             throw e.getCause() instanceof ProblemException problem ? problem : Problems.of(e, Reason.OBJECT_NOT_FOUND);
         } finally {

@@ -71,12 +71,12 @@ record ReplayLookup(KubernetesClient client, Destinations destinations, SourceLo
                         request,
                         "name another time, or to restore this one, use "
                                 + chosen.replay()
-                                        .map(plan -> Refusals.byRevision(plan.revision(), plan.timeline()))
-                                        .orElse(Refusals.byObject(open.name(), base)));
+                                        .map(plan -> RefusalProblems.byRevision(plan.revision(), plan.timeline()))
+                                        .orElse(RefusalProblems.byObject(open.name(), base)));
             }
             return FoundSource.of(open.name(), chosen, warnings);
         } catch (RefusalException e) {
-            throw Refusals.of(e, place.destination());
+            throw RefusalProblems.of(e, place.destination());
         }
     }
 

@@ -211,15 +211,15 @@ final class SourceLookup {
         } catch (RefusalException e) {
             EtcdBackup refused = e.candidates().isEmpty() ? newest.get() : resource.apply(e.candidates().getLast());
             SourceKind.requireToFit(SourceKind.of(refused).name(), kinds, request, OTHER_BACKUP_HINT);
-            throw Refusals.of(e, one -> select(request, resource.apply(one)), Refusals.accept(refused.getMetadata()));
+            throw RefusalProblems.of(e, one -> select(request, resource.apply(one)), RefusalProblems.accept(refused.getMetadata()));
         }
     }
 
     private static String select(SourceRequest request, EtcdBackup backup) {
         RequestedObject object = stored(backup).orElseThrow();
         return request.sourceNamespace().equals(request.namespace())
-                ? Refusals.byName(backup.getMetadata().getName())
-                : Refusals.byObject(object.destination(), object.key());
+                ? RefusalProblems.byName(backup.getMetadata().getName())
+                : RefusalProblems.byObject(object.destination(), object.key());
     }
 
     /** Describes the EtcdBackups, and the history records and the change log beside the newest one. */
@@ -314,8 +314,8 @@ final class SourceLookup {
                 if (!e.candidates().isEmpty()) {
                     SourceKind.requireToFit(e.candidates().getLast().source().name(), kinds, request, OTHER_BACKUP_HINT);
                 }
-                throw Refusals.of(
-                        e, one -> byTime(repository, one).orElse(Refusals.byObject(destination, one.source().name())));
+                throw RefusalProblems.of(
+                        e, one -> byTime(repository, one).orElse(RefusalProblems.byObject(destination, one.source().name())));
             }
         }
     }

@@ -84,7 +84,7 @@ public final class BackupCommand implements Subcommand {
         if (etcd.equals(ControlPlaneNames.ETCD)) {
             CommandContext.reject(
                     spec, "does not apply to control-plane, whose schedule names the copies", "--copy-to");
-            CommandContext.reject(spec, "does not apply to control-plane, whose nodes keep its history", "--accept");
+            CommandContext.reject(spec, "does not apply to control-plane; run 'rekindle accept' on its nodes", "--accept");
             CommandContext context = CommandContext.openControlPlane(invocation, spec, !dryRun.isClient());
             if (node != null && !dryRun.isClient()) {
                 ControlPlane.checkNode(context.namespace(), node);

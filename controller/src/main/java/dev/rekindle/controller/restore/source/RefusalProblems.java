@@ -11,10 +11,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Turns a refusal of the selector into a reason, and into advice for the author of a restore or drill. */
-public final class Refusals {
+public final class RefusalProblems {
     private static final String ACCEPT = MetadataKeys.ACCEPT_ANNOTATION + "=true";
 
-    private Refusals() {}
+    private RefusalProblems() {}
 
     /** Explains a refusal among the objects of a destination. */
     public static ProblemException of(RefusalException refusal, String destination) {
