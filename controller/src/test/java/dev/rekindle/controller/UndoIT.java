@@ -172,7 +172,7 @@ class UndoIT {
         installation.admin().resource("""
                 apiVersion: rekindle.dev/v1alpha1
                 kind: EtcdBackup
-                metadata: {name: accepted, annotations: {rekindle.dev/accept: 'true'}}
+                metadata: {name: accepted, labels: {rekindle.dev/accept: 'true'}}
                 spec: {source: {statefulSet: {name: etcd}}, destination: {name: %s}}
                 """.formatted(store)).inNamespace(installation.namespace()).create();
         new Workflows(installation).awaitBackup("accepted");

@@ -18,7 +18,7 @@ public final class MetadataKeys {
     public static final String REMOVING_ANNOTATION = "rekindle.dev/retention-removes";
 
     /** On a backup, with the value {@code true}: it shows the intended state of its etcd, whatever came before. */
-    public static final String ACCEPT_ANNOTATION = "rekindle.dev/accept";
+    public static final String ACCEPT_LABEL = "rekindle.dev/accept";
 
     /** Holds a backup until its work has stopped and its object is dealt with. */
     public static final String BACKUP_FINALIZER = "rekindle.dev/backup";

@@ -52,7 +52,7 @@ public final class KnownRestores {
                         PagedList.of(client.resources(EtcdRestore.class).inNamespace(namespace))
                                 .filter(restore -> wanted.test(restore.getSpec().target()))
                                 .map(KnownRestores::of),
-                        PagedList.of(client.resources(EtcdBackup.class).inNamespace(namespace))
+                        PagedList.of(client.resources(EtcdBackup.class).inNamespace(namespace).withLabel(MetadataKeys.ACCEPT_LABEL, "true"))
                                 .filter(backup -> backup.getStatus() != null
                                         && etcd.equals(backup.getStatus().cluster()))
                                 .map(KnownRestores::accepted))
@@ -87,8 +87,8 @@ public final class KnownRestores {
 
     /** Returns the record of a completed backup that a user has accepted. */
     public static Optional<HistoryRecord> accepted(EtcdBackup backup) {
-        return Optional.ofNullable(backup.getMetadata().getAnnotations())
-                .filter(annotations -> "true".equals(annotations.get(MetadataKeys.ACCEPT_ANNOTATION)))
+        return Optional.ofNullable(backup.getMetadata().getLabels())
+                .filter(labels -> "true".equals(labels.get(MetadataKeys.ACCEPT_LABEL)))
                 .filter(_ -> backup.getStatus().phase() == BackupPhase.COMPLETED)
                 .map(_ -> observe(backup))
                 .filter(seen -> isClusterId(seen.clusterId()))

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /** Turns a refusal of the selector into a reason, and into advice for the author of a restore or drill. */
 public final class RefusalProblems {
-    private static final String ACCEPT = MetadataKeys.ACCEPT_ANNOTATION + "=true";
+    private static final String ACCEPT = MetadataKeys.ACCEPT_LABEL + "=true";
 
     private RefusalProblems() {}
 
@@ -22,7 +22,7 @@ public final class RefusalProblems {
     }
 
     static ProblemException of(RefusalException refusal, Function<Candidate, String> selectBackup) {
-        return of(refusal, selectBackup, "kubectl rekindle backup ETCD --accept, or an EtcdBackup with the annotation " + ACCEPT);
+        return of(refusal, selectBackup, "kubectl rekindle backup ETCD --accept, or an EtcdBackup with the label " + ACCEPT);
     }
 
     /** Explains a refusal. {@code selectBackup} says how to select a full backup, and {@code accept} how to end the doubt. */
@@ -67,6 +67,6 @@ public final class RefusalProblems {
     }
 
     static String accept(ObjectMeta backup) {
-        return "kubectl annotate etcdbackups.rekindle.dev " + backup.getName() + " -n " + backup.getNamespace() + " " + ACCEPT;
+        return "kubectl label etcdbackups.rekindle.dev " + backup.getName() + " -n " + backup.getNamespace() + " " + ACCEPT;
     }
 }

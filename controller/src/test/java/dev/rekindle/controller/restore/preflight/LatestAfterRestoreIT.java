@@ -82,13 +82,13 @@ class LatestAfterRestoreIT {
                 .isThrownBy(() -> chosen("in-doubt", LATEST))
                 .withMessageContainingAll(
                         "source: {backup: {name: second}}",
-                        "annotate etcdbackups.rekindle.dev third -n " + fixture.namespace() + " rekindle.dev/accept=true");
+                        "label etcdbackups.rekindle.dev third -n " + fixture.namespace() + " rekindle.dev/accept=true");
 
         fixture.admin()
                 .resources(EtcdBackup.class)
                 .inNamespace(fixture.namespace())
                 .withName("third")
-                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"annotations\":{\"rekindle.dev/accept\":\"true\"}}}");
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"labels\":{\"rekindle.dev/accept\":\"true\"}}}");
 
         assertThat(chosen("at-once", LATEST)).isEqualTo(emptied);
         String later = backup("fourth", "cafe", 9, 9000);

@@ -111,7 +111,7 @@ public final class BackupCommand implements Subcommand {
                 requireNonNullElse(name, ResourceNames.generate(etcdName, Instant.now())),
                 survivor);
         if (accept) {
-            wanted.getMetadata().setAnnotations(Map.of(MetadataKeys.ACCEPT_ANNOTATION, "true"));
+            wanted.getMetadata().setLabels(Map.of(MetadataKeys.ACCEPT_LABEL, "true"));
         }
         EtcdBackup backup = dryRun.isClient() ? wanted : context.namespace().create(wanted, dryRun.isSet());
         if (dryRun.isSet()) {
