@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -124,19 +125,20 @@ class NodePointInTimeIT {
         try (EtcdHosts hosts = EtcdHosts.start(directory, 1);
                 FileStore store = FileStore.open(Files.createDirectories(hosts.host(1).path("/var/lib/rekindle")));
                 var recorder = recorder(hosts.host(1), store);
-                var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                var silent = new ServerSocket(
+                        URI.create(hosts.host(1).endpoint()).getPort(), 0, InetAddress.ofLiteral("127.0.0.12"))) {
             EtcdHosts.Host host = hosts.host(1);
             recorder.takeBase(() -> host.rekindle("backup", "--control-plane").orFail());
             recorder.awaitMark(Instant.now());
             Path settings = host.path("/etc/etcd.env");
             Files.writeString(settings, Files.readString(settings)
-                    .replace("CLUSTER=", "CLUSTER=former=https://127.0.0.1:" + silent.getLocalPort() + ","));
+                    .replace("CLUSTER=", "CLUSTER=former=https://127.0.0.12:" + silent.getLocalPort() + ","));
 
             var plan = CompletableFuture.supplyAsync(() -> NodeRestoreIT.plan(host, "--at", "end"));
-            while (!plan.isDone()) {
+            Await.pollSlowly("the plan", EtcdHosts.TIMEOUT, () -> {
                 host.awaitWrites();
-                recorder.awaitMark(Instant.now());
-            }
+                return plan.isDone();
+            });
 
             assertThat(plan.get()).contains("this cluster works");
         }

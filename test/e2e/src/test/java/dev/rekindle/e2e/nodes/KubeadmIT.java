@@ -11,6 +11,7 @@ import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.RunningCommand;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -119,6 +121,7 @@ class KubeadmIT {
 
     @Test
     @Order(5)
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void tellsAnUndoFromLostData() {
         String end = "rekindle node restore --at end";
         String agreed = " --yes --roll-back -o json";
