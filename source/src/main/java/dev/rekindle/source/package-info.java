@@ -1,4 +1,4 @@
-/** Finds a restorable backup in a store, and turns it into the source of a restore. */
+/** Opens the snapshot that a user names. {@link dev.rekindle.source.Source} is the entry point. */
 @NullMarked
 package dev.rekindle.source;
 

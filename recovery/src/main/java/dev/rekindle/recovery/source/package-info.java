@@ -1,4 +1,4 @@
-/** Finds, verifies and opens the snapshot from which a part is recovered. */
+/** Holds the verified snapshot from which a part is recovered. */
 @NullMarked
 package dev.rekindle.recovery.source;
 

@@ -1,17 +1,39 @@
 package dev.rekindle.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClass.Predicates;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.repository.catalogue.Catalogue;
+import dev.rekindle.repository.log.LogCopy;
+import dev.rekindle.repository.log.ReplayPlan;
+import dev.rekindle.repository.log.RestorableRun;
+import dev.rekindle.repository.select.Candidate;
+import dev.rekindle.repository.select.Inventory;
+import dev.rekindle.repository.select.RefusalException;
+import dev.rekindle.repository.select.Repository;
+import dev.rekindle.repository.select.Selection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.KeyStore;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Enforces the dependencies between modules: small, auditable ones do not depend on those that use the network. */
@@ -23,8 +45,6 @@ class DependencyRulesTest {
     private static final String TIMETABLE = "dev.rekindle.timetable..";
     private static final String LOCALIZE = "dev.rekindle.localize..";
     private static final String OBJECTSTORE = "dev.rekindle.objectstore..";
-    private static final String BACKUP = "dev.rekindle.backup..";
-    private static final String RECOVERY = "dev.rekindle.recovery..";
     private static final String API = "dev.rekindle.api..";
     private static final String CONTROLLER = "dev.rekindle.controller..";
     private static final String KUBECTL = "dev.rekindle.kubectl..";
@@ -33,6 +53,62 @@ class DependencyRulesTest {
     private static final String TESTING = "dev.rekindle.testing..";
     /** The annotations of jspecify are read by compilers only; no class of it is needed at run time. */
     private static final String[] JDK = {"java..", "javax..", "jdk..", "org.jspecify.annotations.."};
+
+    /**
+     * Each module's package, and those that it may use. The controller lacks localize and all that builds on it, because only the init
+     * container changes a data directory. The code that checks the product is independent of it.
+     */
+    private static final String MAY_USE = """
+            testing
+            api
+            common
+            bbolt
+            snapshot    bbolt
+            timetable   common
+            objectstore common
+            localize    common bbolt snapshot
+            etcd        common objectstore
+            repository  common bbolt snapshot objectstore
+            drill.check common bbolt snapshot objectstore etcd repository
+            backup      common bbolt snapshot objectstore etcd repository drill.check
+            controller  common bbolt snapshot objectstore etcd repository drill.check backup api timetable
+            source      common bbolt snapshot objectstore etcd repository localize
+            node        common bbolt snapshot objectstore etcd repository localize source backup
+            drill       common bbolt snapshot objectstore etcd repository drill.check localize source backup node
+            recovery    common bbolt snapshot objectstore etcd repository localize source node
+            cli         common bbolt snapshot objectstore etcd repository drill.check localize source backup node drill recovery timetable
+            kubectl     common api source node recovery
+            console     common api kubectl timetable
+            """;
+
+    @ArchTest
+    static void modulesUseOnlyWhatTheyMay(JavaClasses all) {
+        var rows = MAY_USE.lines().map(line -> List.of(line.split(" +", -1))).toList();
+
+        assertThat(all.stream().map(DependencyRulesTest::moduleOf).distinct())
+                .hasSameElementsAs(rows.stream().map(List::getFirst).toList());
+        assertAll(rows.stream().map(row -> () -> noClasses()
+                .that(DescribedPredicate.describe(
+                        "are in " + row.getFirst(), (JavaClass type) -> moduleOf(type).equals(row.getFirst())))
+                .should()
+                .dependOnClassesThat(Predicates.resideInAPackage("dev.rekindle..")
+                        .and(DescribedPredicate.describe(
+                                "are outside of " + row, (JavaClass type) -> !row.contains(moduleOf(type)))))
+                .check(all)));
+    }
+
+    /** ArchUnit notices only a rule that matches nothing at all, and not one renamed package among several. */
+    @ArchTest
+    static void everyNameInTheseRulesExists(JavaClasses all) throws IOException {
+        String rules = Files.readString(Path.of("src/test/java/dev/rekindle/architecture/DependencyRulesTest.java"));
+
+        assertThat(Pattern.compile("\"((?:dev\\.rekindle|\\.\\.)[a-z.]+|(?<=SimpleName\\(\")\\w+)\"")
+                        .matcher(rules)
+                        .results()
+                        .map(match -> match.group(1)))
+                .isNotEmpty()
+                .allMatch(name -> all.stream().anyMatch(Predicates.resideInAPackage(name).or(Predicates.simpleName(name))));
+    }
 
     @ArchTest
     static final ArchRule BBOLT_USES_ONLY_THE_JDK =
@@ -66,37 +142,50 @@ class DependencyRulesTest {
             .resideInAPackage(OBJECTSTORE)
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(BBOLT, SNAPSHOT, LOCALIZE, BACKUP, "dev.rekindle.cli..", "io.etcd..");
+            .resideInAPackage("io.etcd..");
 
+    /** Both programs share the flags that name a source. */
     @ArchTest
-    static final ArchRule BACKUP_DOES_NOT_USE_LOCALIZE_OR_CLI = noClasses()
+    static final ArchRule ONLY_PROGRAMS_DECLARE_FLAGS = noClasses()
             .that()
-            .resideInAPackage(BACKUP)
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(LOCALIZE, RECOVERY, "dev.rekindle.cli..");
-
-    /** Any program can run a drill or look up a backup. One mixin declares the flags that both programs share. */
-    @ArchTest
-    static final ArchRule RECOVERY_DOES_NOT_USE_THE_COMMAND_LINE = noClasses()
-            .that()
-            .resideInAPackage(RECOVERY)
-            .and()
-            .doNotHaveSimpleName("SnapshotChoice")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("dev.rekindle.cli..");
-
-    /** Both programs share the flags that select a snapshot. */
-    @ArchTest
-    static final ArchRule RECOVERY_DECLARES_ONLY_THE_SOURCE_FLAGS = noClasses()
-            .that()
-            .resideInAPackage(RECOVERY)
-            .and()
-            .resideOutsideOfPackage("dev.rekindle.recovery.partial.source")
+            .resideOutsideOfPackages("dev.rekindle.cli..", KUBECTL, "dev.rekindle.source.flags")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("picocli..");
+
+    /** Both a store's listing and EtcdBackups feed them. */
+    @ArchTest
+    static final ArchRule SELECTION_AND_HISTORY_DO_NO_IO = noClasses()
+            .that()
+            .resideInAPackage("dev.rekindle.repository.history")
+            .or()
+            .belongToAnyOf(Selection.class, Inventory.class, Candidate.class)
+            .should()
+            .dependOnClassesThat(Predicates.resideInAnyPackage("java.io..", "java.nio.file..", "java.net..")
+                    .or(Predicates.belongToAnyOf(ObjectStore.class, Repository.class, Clock.class)))
+            .orShould()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "it reads the clock or can fail with I/O",
+                    access -> access.getName().matches("now|currentTimeMillis")
+                            || (access.getTarget() instanceof CodeUnitAccessTarget called
+                                    && called.getThrowsClause()
+                                            .containsType(Predicates.assignableTo(IOException.class)
+                                                    .and(not(Predicates.type(RefusalException.class)))))));
+
+    @ArchTest
+    static void onlyTheRepositorySelectsAndMirrors(JavaClasses all) {
+        Map.of(
+                        Catalogue.class, List.of("requireChecked"),
+                        RestorableRun.class, List.of("find", "plan"),
+                        ReplayPlan.class, List.of("<init>"),
+                        LogCopy.class, List.of("<init>"))
+                .forEach((type, names) -> assertThat(names)
+                        .allSatisfy(name -> assertThat(all.get(type).getAccessesToSelf())
+                                .filteredOn(access -> access.getName().equals(name))
+                                .as("callers of %s.%s", type.getSimpleName(), name)
+                                .isNotEmpty()
+                                .allMatch(access -> moduleOf(access.getOriginOwner()).equals("repository"))));
+    }
 
     @ArchTest
     static final ArchRule API_USES_ONLY_FABRIC8_AND_JACKSON = classes()
@@ -111,23 +200,6 @@ class DependencyRulesTest {
                     "io.fabric8.kubernetes.model.annotation..",
                     "io.fabric8.kubernetes.api.model",
                     "io.fabric8.kubernetes.client"));
-
-    /** The controller talks to etcd and stores. Only the init container changes a data directory. */
-    @ArchTest
-    static final ArchRule CONTROLLER_DOES_NOT_USE_LOCALIZE_OR_CLI = noClasses()
-            .that()
-            .resideInAPackage(CONTROLLER)
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(LOCALIZE, RECOVERY, "dev.rekindle.cli..");
-
-    @ArchTest
-    static final ArchRule NOTHING_USES_THE_CONTROLLER = noClasses()
-            .that()
-            .resideOutsideOfPackage(CONTROLLER)
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage(CONTROLLER);
 
     /** Only the command recover reads snapshots, and only it has their libraries on its class path. */
     @ArchTest
@@ -163,32 +235,16 @@ class DependencyRulesTest {
             .resideInAnyPackage(
                     KUBECTL,
                     CONSOLE,
-                    "..recovery.partial..",
-                    "..recovery.lookup..",
-                    "..backup.replay..",
-                    "..common.keys..")
+                    "dev.rekindle.recovery..",
+                    "dev.rekindle.source..",
+                    "dev.rekindle.repository.replay..",
+                    "dev.rekindle.common.keys..")
             .and()
             .doNotHaveSimpleName("PluginAotTraining")
             .should()
             .callMethodWhere(DescribedPredicate.describe(
                     "sets or implies a mode, which Windows lacks",
                     call -> call.getTarget().getFullName().matches("java\\.nio\\.file\\..*(Posix|createTemp).*")));
-
-    @ArchTest
-    static final ArchRule ONLY_THE_CONSOLE_USES_THE_PLUGIN = noClasses()
-            .that()
-            .resideOutsideOfPackages(KUBECTL, CONSOLE)
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage(KUBECTL);
-
-    @ArchTest
-    static final ArchRule CONSOLE_USES_ONLY_PLUGIN_API_AND_TIMETABLES = noClasses()
-            .that()
-            .resideInAPackage(CONSOLE)
-            .should()
-            .dependOnClassesThat(Predicates.resideInAPackage("dev.rekindle..")
-                    .and(Predicates.resideOutsideOfPackages(CONSOLE, KUBECTL, API, COMMON, TIMETABLE)));
 
     /** Other front ends can reuse the connection and the views. */
     @ArchTest
@@ -202,15 +258,6 @@ class DependencyRulesTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("picocli..", "dev.rekindle.kubectl.terminal..");
-
-    /** The code that checks the product must be independent of it. */
-    @ArchTest
-    static final ArchRule TEST_SUPPORT_DOES_NOT_USE_THE_PRODUCT = noClasses()
-            .that()
-            .resideInAPackage(TESTING)
-            .should()
-            .dependOnClassesThat(
-                    Predicates.resideInAPackage("dev.rekindle..").and(Predicates.resideOutsideOfPackage(TESTING)));
 
     @ArchTest
     static final ArchRule ONLY_API_CONTROLLER_AND_FRONT_ENDS_USE_KUBERNETES = noClasses()
@@ -249,6 +296,11 @@ class DependencyRulesTest {
             .haveNameMatching(".*(Utils?|Helpers?|Manager|Impl)")
             .orShould()
             .haveSimpleNameStartingWith("Abstract");
+
+    private static String moduleOf(JavaClass type) {
+        String name = type.getPackageName();
+        return name.startsWith("dev.rekindle.drill.check") ? "drill.check" : name.split("\\.", -1)[2];
+    }
 
     private static DescribedPredicate<JavaClass> in(String... packages) {
         return Predicates.resideInAnyPackage(packages)
