@@ -77,7 +77,7 @@ class DependencyRulesTest {
             drill       common bbolt snapshot objectstore etcd repository drill.check localize source backup node
             recovery    common bbolt snapshot objectstore etcd repository localize source node
             cli         common bbolt snapshot objectstore etcd repository drill.check localize source backup node drill recovery timetable
-            kubectl     common api source node recovery
+            kubectl     common api snapshot source node recovery
             console     common api kubectl timetable
             """;
 
