@@ -172,10 +172,11 @@ class DependencyRulesTest {
                                             .containsType(Predicates.assignableTo(IOException.class)
                                                     .and(not(Predicates.type(RefusalException.class)))))));
 
+    /** The command accept restores nothing, and needs the very backup that the selector doubts. */
     @ArchTest
     static void onlyTheRepositorySelectsAndMirrors(JavaClasses all) {
         Map.of(
-                        Catalogue.class, List.of("requireChecked"),
+                        Catalogue.class, List.of("requireChecked", "newestVerified"),
                         RestorableRun.class, List.of("find", "plan"),
                         ReplayPlan.class, List.of("<init>"),
                         LogCopy.class, List.of("<init>"))
@@ -184,7 +185,8 @@ class DependencyRulesTest {
                                 .filteredOn(access -> access.getName().equals(name))
                                 .as("callers of %s.%s", type.getSimpleName(), name)
                                 .isNotEmpty()
-                                .allMatch(access -> moduleOf(access.getOriginOwner()).equals("repository"))));
+                                .allMatch(access -> moduleOf(access.getOriginOwner()).equals("repository")
+                                        || access.getOriginOwner().getSimpleName().equals("AcceptCommand"))));
     }
 
     @ArchTest
