@@ -117,6 +117,7 @@ class ExamplesIT {
                         directory.resolve("backup.pub"))
                 .orFail();
         substitutions.put("recipient.key", key.toString());
+        substitutions.put("backup.key", directory.resolve("backup.key").toString());
         substitutions.put("prod.recovery", recovery.toString());
     }
 

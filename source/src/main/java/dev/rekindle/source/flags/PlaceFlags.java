@@ -13,7 +13,7 @@ public final class PlaceFlags {
     @Option(
             names = "--from",
             paramLabel = "PLACE",
-            description = "What to read: a path, or a URL such as s3://bucket/path/ or gs://bucket/path/. A directory's URL ends in '/'.")
+            description = "What to read: a path, or a URL such as s3://bucket/path/. A directory's URL ends in '/'.")
     private Optional<String> from = Optional.empty();
 
     @Mixin
