@@ -1,11 +1,16 @@
 package dev.rekindle.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.drill.DrillRecorder;
 import dev.rekindle.etcd.ConnectionOptions;
 import dev.rekindle.etcd.TlsFiles;
+import dev.rekindle.node.NodeCommands;
+import dev.rekindle.node.NodeOutcome;
+import dev.rekindle.node.NodeRequest;
+import dev.rekindle.node.NodeUser;
 import dev.rekindle.node.controlplane.LocalEtcd;
 import dev.rekindle.node.controlplane.NodeRoot;
 import dev.rekindle.objectstore.ObjectPrefix;
@@ -13,20 +18,19 @@ import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.repository.encoding.ObjectEncoding;
 import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.LogIndex;
+import dev.rekindle.source.TypedPoint;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Core;
 import dev.rekindle.testing.RunningCommand;
 import dev.rekindle.testing.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -119,28 +123,44 @@ class NodePointInTimeIT {
         }
     }
 
-    /** A former member whose port is silent prolongs the survey, while the log grows. */
+    /** Such segments can be ahead of a member's answer, and a cluster that works would then pass for one that lost data. */
     @Test
-    void warnsOfARollbackWhileTheLogGrows() throws Exception {
+    void ignoresSegmentsThatArriveWhileTheMembersAreAsked() throws Exception {
         try (EtcdHosts hosts = EtcdHosts.start(directory, 1);
                 FileStore store = FileStore.open(Files.createDirectories(hosts.host(1).path("/var/lib/rekindle")));
-                var recorder = recorder(hosts.host(1), store);
-                var silent = new ServerSocket(
-                        URI.create(hosts.host(1).endpoint()).getPort(), 0, InetAddress.ofLiteral("127.0.0.12"))) {
+                var recorder = recorder(hosts.host(1), store)) {
             EtcdHosts.Host host = hosts.host(1);
             recorder.takeBase(() -> host.rekindle("backup", "--control-plane").orFail());
             recorder.awaitMark(Instant.now());
-            Path settings = host.path("/etc/etcd.env");
-            Files.writeString(settings, Files.readString(settings)
-                    .replace("CLUSTER=", "CLUSTER=former=https://127.0.0.12:" + silent.getLocalPort() + ","));
+            var user = new NodeUser() {
+                @Override
+                public void note(String text) {
+                    if (text.equals("asking the members")) {
+                        host.put("/keys/late", "x");
+                        assertThatCode(() -> recorder.awaitMark(Instant.now())).doesNotThrowAnyException();
+                    }
+                }
 
-            var plan = CompletableFuture.supplyAsync(() -> NodeRestoreIT.plan(host, "--at", "end"));
-            Await.pollSlowly("the plan", EtcdHosts.TIMEOUT, () -> {
-                host.awaitWrites();
-                return plan.isDone();
-            });
+                @Override
+                public boolean confirms(List<String> plan, Consent consent) {
+                    assertThat(plan).anyMatch(line -> line.contains("Later writes are lost: 1 revisions"));
+                    assertThat(consent).isEqualTo(Consent.ROLL_BACK);
+                    return false;
+                }
 
-            assertThat(plan.get()).contains("this cluster works");
+                @Override
+                public Map<String, String> environment() {
+                    return host.environment();
+                }
+            };
+            Optional<String> none = Optional.empty();
+            var request = new NodeRequest(none, none, List.of(), List.of(), none, false, none, none, none,
+                    TypedPoint.parse(Optional.of("end"), Optional.empty(), none, user), Optional.empty());
+
+            NodeOutcome outcome = new NodeCommands(new NodeRoot(host.path("/")), user, EtcdHosts.TIMEOUT, "test")
+                    .restore(Optional.of(request), Optional.empty(), Optional.empty());
+
+            assertThat(outcome.result()).isEqualTo(NodeOutcome.Result.PLANNED);
         }
     }
 
