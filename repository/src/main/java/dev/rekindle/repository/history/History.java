@@ -165,9 +165,9 @@ public final class History {
     }
 
     private Stream<Observation> relevantTo(Observation state) {
-        Optional<Observation> start = last(
-                intended.values(),
-                one -> one.isSameCluster(state) && !one.from().isAfter(state.from()));
+        Optional<Observation> start = intended.values().stream()
+                .filter(one -> one.isSameCluster(state) && !one.from().isAfter(state.from()))
+                .max(Comparator.comparing(Observation::from));
         return notUndone.stream()
                 .filter(one -> start.isEmpty() || one.equals(start.get()) || one.outlastsStartOf(start.get()));
     }
@@ -177,7 +177,8 @@ public final class History {
         var breaks = new ArrayList<Doubt>();
         var byEnd = new TreeMap<Instant, Observation>();
         for (Observation one : past) {
-            var previous = byEnd.lowerEntry(one.from());
+            var ended = byEnd.lowerEntry(one.from());
+            var previous = ended == null ? byEnd.firstEntry() : ended;
             byEnd.put(one.to(), one);
             if (previous == null || !one.isSameCluster(first)) {
                 continue;

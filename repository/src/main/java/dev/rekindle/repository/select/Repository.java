@@ -176,7 +176,9 @@ public final class Repository {
                     throw new RefusalException(
                             RefusalException.Kind.DAMAGED, e.damage().orElseThrow(() -> e).explanation(), List.of());
                 }
-                if (e.reason() == LogException.Reason.MISMATCH && selector instanceof Selector.At(RestorePoint.AtEnd())) {
+                if (e.reason() == LogException.Reason.MISMATCH
+                        && selector instanceof Selector.At(RestorePoint.AtEnd())
+                        && chosen.backup().time().isAfter(chosen.time())) {
                     // That backup may be the newest data.
                     throw e;
                 }
