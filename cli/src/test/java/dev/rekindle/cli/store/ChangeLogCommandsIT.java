@@ -1,5 +1,6 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.catalogue.StoredHistory;
 import dev.rekindle.repository.history.HistoryRecord;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -407,7 +408,7 @@ class ChangeLogCommandsIT {
         assertThat(CommandLineRun.of("prune", directory.toUri(), "--delete-log", "--min-age=0")
                         .err())
                 .contains("stop its recorder");
-        List<Path> files = ageLog();
+        List<Path> files = age("change_log");
         prune("--delete-log", "--dry-run");
         assertThat(files).allMatch(Files::exists);
 
@@ -437,15 +438,10 @@ class ChangeLogCommandsIT {
     @Tag("soak")
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void earlierReleaseLeavesTheLogAlone(String commit) throws IOException {
-        String jars = Command.of(Path.of("../test/released/build"), "--cli", commit)
-                .within(Duration.ofMinutes(30))
-                .run()
-                .orFail()
-                .out()
-                .strip();
+        String jars = buildEarlier(commit);
         URI copy = directory.toUri();
         copy(copy);
-        List<Path> files = ageLog();
+        List<Path> files = age("change_log");
 
         assertThat(runEarlier(jars, "list", copy)).contains("2 backups");
         runEarlier(jars, "verify", "--deep", copy, "--decrypt-key", key("b.key"));
@@ -469,6 +465,55 @@ class ChangeLogCommandsIT {
                 .isEqualTo(deletion + 1);
     }
 
+    @Test
+    @Tag("soak")
+    @Timeout(value = 40, unit = TimeUnit.MINUTES)
+    void earlierReleaseLeavesHistoryRecordsAlone(@TempDir Path copied) throws IOException {
+        String jars = buildEarlier("267ccc96");
+        URI store = directory.toUri();
+        String trust = "--verify-key=" + key("sign.pub");
+        String sign = "--sign-key=" + key("sign.key");
+        String decrypt = "--decrypt-key=" + key("b.key");
+        copy(store);
+        String cluster = json("accept", store, sign).path("clusterId").asText();
+        try (ObjectStore objects = StoreUrl.parse(store.toString()).openDirectory(Map.of())) {
+            Instant longAgo = second.minus(Duration.ofDays(30));
+            for (HistoryRecord record : List.of(
+                    HistoryRecord.undone(longAgo, "abc"),
+                    new HistoryRecord(HistoryRecord.Kind.RESTORED, longAgo, cluster, 1, true, Optional.of("old.db")))) {
+                StoredHistory.publish(objects, ObjectPrefix.ROOT, record, Optional.of(ManifestSigner.of(key("sign.key"))));
+            }
+        }
+        List<Path> records = age(BackupKeys.historyOf(ObjectPrefix.ROOT).value());
+        age("change_log");
+
+        assertThat(runEarlier(jars, "list", store, trust)).contains("2 backups");
+        runEarlier(jars, "verify", "--deep", store, trust, decrypt);
+        assertThat(runEarlier(jars, "restore", "--latest", store, "--at=end", trust, decrypt, "--data-dir", shared.resolve("earlier")))
+                .containsPattern("revision:? +" + (deletion + 1) + "\\b");
+        runEarlier(jars, "copy", store, copied.toUri(), trust, sign);
+        // The first pass deletes the log, which pins the older backup.
+        runEarlier(jars, "prune", store, trust, "--keep-last=1", "--min-age=0", "--delete-log");
+        runEarlier(jars, "prune", store, trust, "--keep-last=1", "--min-age=0");
+
+        assertThat(directory).isDirectoryNotContaining("glob:**/first-*");
+        assertThat(records).hasSize(3).allMatch(Files::exists);
+        JsonNode history = json("list", store).path("history");
+        assertThat(history.path("ignored")).as("records with a wrong digest or signature").isEmpty();
+        assertThat(history.findValuesAsText("kind")).contains("RESTORED", "ACCEPTED");
+        run("verify", "--deep", store).orFail();
+        assertThat(json("snapshot", "build", copied, data()).path("revision").asLong()).isEqualTo(deletion + 1);
+    }
+
+    private static String buildEarlier(String commit) {
+        return Command.of(Path.of("../test/released/build"), "--cli", commit)
+                .within(Duration.ofMinutes(30))
+                .run()
+                .orFail()
+                .out()
+                .strip();
+    }
+
     private static String runEarlier(String jars, Object... words) {
         return Command.of(
                         Path.of(System.getProperty("java.home"), "bin", "java"),
@@ -480,9 +525,9 @@ class ChangeLogCommandsIT {
                 .out();
     }
 
-    /** Makes the copied segments and pins too old for any guard, and returns them. */
-    private List<Path> ageLog() throws IOException {
-        try (Stream<Path> paths = Files.walk(directory.resolve("change_log"))) {
+    /** Makes the files in a subdirectory of the copy too old for any guard, and returns them. */
+    private List<Path> age(String subdirectory) throws IOException {
+        try (Stream<Path> paths = Files.walk(directory.resolve(subdirectory))) {
             List<Path> files = paths.filter(Files::isRegularFile).toList();
             for (Path file : files) {
                 Files.setLastModifiedTime(file, FileTime.from(second.minus(Duration.ofDays(30))));
