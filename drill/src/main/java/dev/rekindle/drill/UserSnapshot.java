@@ -1,5 +1,6 @@
 package dev.rekindle.drill;
 
+import java.util.ArrayList;
 import dev.rekindle.drill.check.DrillStep;
 import dev.rekindle.drill.check.Fact;
 import dev.rekindle.localize.request.Expectations;
@@ -27,6 +28,7 @@ public final class UserSnapshot {
     private final Path file;
     private final Expectations recorded;
     private final Optional<Lookup> lookup;
+    private final List<String> fileWarnings = new ArrayList<>();
     private Optional<SelectedSnapshot> selected = Optional.empty();
 
     private record Lookup(Source source, Selector selector, Callable<SelectedSnapshot> action) {}
@@ -56,6 +58,11 @@ public final class UserSnapshot {
                 dir.resolve("copy.db"),
                 Expectations.NONE,
                 Optional.of(new Lookup(source, selector, lookup)));
+    }
+
+    /** Adds a warning to the report of a plain file. */
+    public void warn(String warning) {
+        fileWarnings.add(warning);
     }
 
     String subject() {
@@ -134,7 +141,7 @@ public final class UserSnapshot {
     }
 
     List<String> warnings() {
-        return selected.map(SelectedSnapshot::warnings).orElse(List.of());
+        return selected.map(SelectedSnapshot::warnings).orElse(fileWarnings);
     }
 
     FileArchive files() throws IOException, CommandFailedException {

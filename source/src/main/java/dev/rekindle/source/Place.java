@@ -55,7 +55,7 @@ public final class Place {
     }
 
     /** A mistyped URL may contain a secret, so it must not be reported as a missing file. */
-    private static boolean isUrl(String text) {
+    public static boolean isUrl(String text) {
         return text.isBlank() || text.matches("(?is).*://.*|\\s*(s3|gs|file|https?):.*");
     }
 

@@ -169,7 +169,8 @@ public final class Source implements AutoCloseable {
         }
     }
 
-    private static boolean hasManifest(Path file) {
+    /** Returns whether a file has the manifest of a backup beside it. */
+    public static boolean hasManifest(Path file) {
         try {
             return BackupKeys.manifestsOf(new ObjectKey(String.valueOf(file.getFileName()))).stream()
                     .anyMatch(key -> Files.exists(file.resolveSibling(key.name()), LinkOption.NOFOLLOW_LINKS));

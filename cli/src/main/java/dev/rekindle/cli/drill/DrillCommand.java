@@ -1,7 +1,7 @@
 package dev.rekindle.cli.drill;
 
-import static java.util.Objects.requireNonNull;
-
+import dev.rekindle.localize.source.FileSource;
+import dev.rekindle.source.Place;
 import dev.rekindle.cli.snapshot.Pipes;
 import dev.rekindle.cli.store.NodeRootOption;
 import dev.rekindle.cli.store.StoreArgument;
@@ -54,13 +54,9 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code rekindle drill}. */
 @Command(
@@ -133,9 +129,6 @@ public final class DrillCommand implements Subcommand {
     @Mixin
     private final NodeRootOption node = new NodeRootOption();
 
-    @Spec
-    private @Nullable CommandSpec spec;
-
     @Option(
             names = "--user",
             paramLabel = "USER[:PASSWORD]",
@@ -203,7 +196,7 @@ public final class DrillCommand implements Subcommand {
                             : new LocalScenario(binary, dir, workload, version),
                     console);
         }
-        Optional<UserSnapshot> file = isSelecting(selector) ? Optional.empty() : pipeOrSavedFile(dir, console);
+        Optional<UserSnapshot> file = isSelecting(selector) ? Optional.empty() : pipeOrFile(dir, console);
         if (file.isPresent()) {
             return runAndClose(new UserSnapshotScenario(binary, file.get(), dir, options, version), console);
         }
@@ -224,60 +217,59 @@ public final class DrillCommand implements Subcommand {
         }
     }
 
-    /** A source reads no pipe, and no file of {@code snapshot save} that was renamed together with its manifest. */
-    private Optional<UserSnapshot> pipeOrSavedFile(Path dir, Console console) throws Exception {
-        Path file = place.from().filter(name -> !name.contains("://")).map(Path::of).orElse(null);
-        if (file == null) {
+    /** Takes a local snapshot that is no backup of a store. The first step opens a plain file, so a missing one has a report too. */
+    private Optional<UserSnapshot> pipeOrFile(Path dir, Console console) throws Exception {
+        Path file = place.from().filter(name -> !Place.isUrl(name)).map(Path::of).orElse(null);
+        if (file == null || Files.isDirectory(file) || others.increments().replayed()) {
             return Optional.empty();
         }
         if (Pipes.isInput(file)) {
             SnapshotSource pipe = Pipes.source(file, console);
-            return Optional.of(copied(pipe.describe(), UnpackedSource.of(pipe), dir));
+            return Optional.of(UserSnapshot.ofFile(pipe.describe(), copy(UnpackedSource.of(pipe), dir), Expectations.NONE));
         }
         Path manifest = file.resolveSibling(file.getFileName() + ".manifest.json");
-        if (!Files.exists(manifest, LinkOption.NOFOLLOW_LINKS) || !isPlain(file)) {
+        Expectations recorded = Expectations.NONE;
+        if (Files.exists(manifest, LinkOption.NOFOLLOW_LINKS)) {
+            console.note("note: the snapshot must match " + manifest + ", which was found next to it");
+            recorded = TicketSource.expectations(ManifestJson.read(manifest));
+        } else if (Files.exists(file) && Source.hasManifest(file)) {
             return Optional.empty();
         }
-        console.note("note: the snapshot must match " + manifest + ", which was found next to it");
-        return Optional.of(UserSnapshot.ofFile(
-                String.valueOf(file.getFileName()), file, TicketSource.expectations(ManifestJson.read(manifest))));
+        boolean packed = Files.isRegularFile(file) && !UnpackedStream.isPlain(file);
+        UserSnapshot snapshot = UserSnapshot.ofFile(
+                String.valueOf(file.getFileName()), packed ? copy(UnpackedSource.of(new FileSource(file)), dir) : file, recorded);
+        try {
+            others.increments().requireNone(file);
+        } catch (CommandFailedException e) {
+            // Unlike a restore, a drill loses nothing without them.
+            String warning = e.error().message() + "; pass --replay-increments to drill them too";
+            console.note("warning: " + warning);
+            snapshot.warn(warning);
+        }
+        return Optional.of(snapshot);
     }
 
     private UserSnapshot select(Source source, Selector selector, NodeRoot root, Path dir) throws Exception {
-        boolean ofOtherTool = Stream.of("--without-manifest", "--replay-increments")
-                .anyMatch(requireNonNull(spec).commandLine().getParseResult()::hasMatchedOption);
-        if (!ofOtherTool && (source.place().isDirectory() || source.place().isStored())) {
+        if (others.selectsBackup(source)) {
             Callable<SelectedSnapshot> lookup = () -> {
                 source.repository().knowing(NodeHistory.read(root));
                 return source.select(selector, Set.of());
             };
             return UserSnapshot.ofBackup(source, selector, lookup, dir);
         }
-        // The steps depend on whether there is a manifest, so this selection cannot be one of them.
         SelectedSnapshot selected = others.select(source, selector);
-        if (selected.chosen().isPresent()) {
-            return UserSnapshot.ofBackup(source, selector, () -> selected, dir);
-        }
         Optional<SnapshotSource> stream = selected.stream();
         if (stream.isEmpty()) {
             Path built = dir.resolve("copy.db");
             return UserSnapshot.ofFile("built from " + selected.build(built).summary(), built, Expectations.NONE);
         }
-        Optional<Path> file = source.place().file();
-        String name = file.map(Path::getFileName).map(Path::toString).orElseGet(selected::describe);
-        return file.isPresent() && isPlain(file.get())
-                ? UserSnapshot.ofFile(name, file.get(), Expectations.NONE)
-                : copied(name, stream.get(), dir);
+        return UserSnapshot.ofFile(selected.describe(), copy(stream.get(), dir), Expectations.NONE);
     }
 
-    private static UserSnapshot copied(String name, SnapshotSource source, Path dir) throws Exception {
+    private static Path copy(SnapshotSource source, Path dir) throws Exception {
         Path copy = dir.resolve("copy.db");
         Replay.download(source, copy);
-        return UserSnapshot.ofFile(name, copy, Expectations.NONE);
-    }
-
-    private static boolean isPlain(Path file) throws IOException {
-        return Files.isRegularFile(file) && UnpackedStream.isPlain(file);
+        return copy;
     }
 
     private boolean hasSource() {

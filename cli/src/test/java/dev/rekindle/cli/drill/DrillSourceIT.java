@@ -1,5 +1,6 @@
 package dev.rekindle.cli.drill;
 
+import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -99,6 +100,40 @@ class DrillSourceIT {
         drill("--from", renamed).orFail();
         Files.move(temp.resolve("saved.db.manifest.json"), temp.resolve("renamed.db.manifest.json"));
         assertThat(drill("--from", renamed).orFail().err()).contains("must match");
+    }
+
+    @Test
+    void writesReportsForMissingAndRefusedFiles(@EtcdBinary EtcdProcess etcd) throws IOException {
+        etcd.api().put("/a", "v");
+        backUp(etcd, "cut");
+        Path cut = backups.resolve(CommandLineRun.inJson("list", backups).json().at("/history/latest/key").asText());
+        Files.write(cut, Arrays.copyOf(Files.readAllBytes(cut), 10_000));
+
+        assertReportsFailure(temp.resolve("missing.db"), 10);
+        assertReportsFailure(cut, 20);
+        assertReportsFailure(Files.copy(cut, temp.resolve("alone.db.enc")), 20);
+    }
+
+    private void assertReportsFailure(Path file, int exit) {
+        Path junit = temp.resolve(file.getFileName() + ".xml");
+        CommandLineRun run = drill("--from", file, "--junit", junit);
+
+        assertThat(run.exit()).as(run.out()).isEqualTo(exit);
+        assertThat(run.json().at("/steps/0/message").asText()).isNotEmpty();
+        assertThat(junit).content().containsAnyOf("<failure", "<error");
+    }
+
+    @Test
+    void warnsOfIncrementsBesideAFile(@EtcdBinary EtcdProcess etcd) throws IOException {
+        etcd.api().put("/a", "v");
+        Path full = backups.resolve("Full-00000000-00000002-1796000000");
+        etcd.etcdctl().snapshotSave(full);
+        Files.writeString(backups.resolve("Incr-00000003-00000300-1796000300.gz"), "events");
+
+        CommandLineRun run = drill("--from", full).orFail();
+
+        assertThat(List.of(run.err(), run.json().at("/warnings/0").asText())).allMatch(text -> text.contains("--replay-increments"));
+        assertThat(drill("--from", full.toUri(), "--without-manifest").exit()).isEqualTo(30);
     }
 
     private CommandLineRun backUp(EtcdProcess etcd, String name, Object... options) {

@@ -1,5 +1,7 @@
 package dev.rekindle.source.flags;
 
+import dev.rekindle.source.Place;
+import dev.rekindle.source.Increments;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.repository.select.Selector;
 import dev.rekindle.source.SelectedSnapshot;
@@ -22,6 +24,24 @@ public final class OtherToolFlags {
 
     @Mixin
     private final IncrementFlags increments = new IncrementFlags();
+
+    public Increments increments() {
+        return increments.choice();
+    }
+
+    /** Returns whether {@link #select} can only yield a backup with a manifest, or a refusal of one. */
+    public boolean selectsBackup(Source source) throws IOException, CommandFailedException {
+        Place place = source.place();
+        if (increments().replayed()) {
+            return false;
+        }
+        if (place.isDirectory()) {
+            return !withoutManifest;
+        }
+        return (place.isStored() && !withoutManifest)
+                || ((place.isStored() || place.file().filter(Source::hasManifest).isPresent())
+                        && source.entry().filter(entry -> entry.manifest().isEmpty()).isEmpty());
+    }
 
     /** Selects a snapshot of any tool, as far as these flags allow. */
     public SelectedSnapshot select(Source source, Selector selector) throws IOException, CommandFailedException, RestoreException {
