@@ -1,5 +1,11 @@
 package dev.rekindle.architecture.stores;
 
+import java.net.InetSocketAddress;
+import dev.rekindle.testing.TestCa;
+import java.net.InetAddress;
+import dev.rekindle.objectstore.net.PemTls;
+import dev.rekindle.objectstore.file.FileStore;
+import dev.rekindle.objectstore.remote.SharedSecret;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.backup.BackupListener;
@@ -10,6 +16,8 @@ import dev.rekindle.backup.BackupResult;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.kube.Install;
+import dev.rekindle.objectstore.remote.StoreServer;
+import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.restore.source.SnapshotSources;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.etcd.ConnectionOptions;
@@ -110,14 +118,53 @@ final class Operator implements AutoCloseable {
         return "options-" + Integer.toHexString((namespace + row).hashCode());
     }
 
+    void destination(String row, String spec) {
+        created.add(client.resource(Serialization.unmarshal(
+                        "metadata: {name: %s}\nspec: {namespaces: {from: All}, %s}".formatted(destinationName(row), spec),
+                        EtcdBackupDestination.class))
+                .create());
+    }
+
+    /** Starts the volume server of the rows' destinations in this process. The caller closes it. */
+    StoreServer serveVolume(Path directory, TestCa.PemPair identity, String... rows) throws IOException {
+        SharedSecret shared = SharedSecret.random();
+        String certificate = Files.readString(identity.certificate());
+        String key = Files.readString(identity.key());
+        StoreServer server = StoreServer.start(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                FileStore.open(directory),
+                PemTls.identity(certificate, key),
+                shared,
+                InstantSource.system());
+        String url = "https://127.0.0.1:" + server.address().getPort();
+        for (String row : rows) {
+            secret("volume-" + destinationName(row), Map.of("url", url, "tls.crt", certificate, "tls.key", key, "request-secret", shared.base64()));
+        }
+        return server;
+    }
+
+    /** Installs the admission policies without which the controller refuses {@code source.object}. */
+    void installRestorePolicies() throws IOException {
+        for (String file : List.of("access.yaml", "controller-only.yaml")) {
+            client.resourceList(Files.readString(CRDS.resolveSibling("policy").resolve(file))).items().stream()
+                    .filter(item -> item.getMetadata().getName().matches("(restore-access|controller-only)\\..*"))
+                    .forEach(item -> created.add(client.resource(item).create()));
+        }
+    }
+
+    /** Chooses the snapshot of a restore whose etcd is down. */
+    ChosenSnapshot choose(String source) throws ProblemException {
+        String restore = """
+                metadata: {name: back, namespace: %s, uid: back, creationTimestamp: '%s'}
+                spec: {source: {%s}, target: {statefulSet: {name: edge}}}
+                """.formatted(namespace, Instant.now(), source);
+        return sources.choose(Serialization.unmarshal(restore, EtcdRestore.class), Optional.empty());
+    }
+
     /** Creates the row's destination, backs up to it, and returns a restore that has chosen that backup. */
     EtcdRestore backUp(StoreRow row, EtcdProcess etcd) throws IOException, ProblemException {
         String name = destinationName(row.name());
-        created.add(client.resource(Serialization.unmarshal(
-                        "metadata: {name: %s}\nspec: {namespaces: {from: All}, %s}"
-                                .formatted(name, row.destination().orElseThrow()),
-                        EtcdBackupDestination.class))
-                .create());
+        destination(row.name(), row.destination().orElseThrow());
         BackupKeys keys = BackupKeys.of(ObjectPrefix.ROOT, namespace, "edge", "nightly", Instant.now());
         BackupResult result;
         try (OpenDestination open = destinations.openToWrite(name, namespace)) {
@@ -165,6 +212,6 @@ final class Operator implements AutoCloseable {
 
     @Override
     public void close() {
-        created.forEach(destination -> client.resource(destination).delete());
+        created.forEach(resource -> client.resource(resource).delete());
     }
 }

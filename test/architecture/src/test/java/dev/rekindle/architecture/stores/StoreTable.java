@@ -4,10 +4,6 @@ import static dev.rekindle.architecture.stores.StoreRow.named;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.rekindle.objectstore.file.FileStore;
-import dev.rekindle.objectstore.net.PemTls;
-import dev.rekindle.objectstore.remote.SharedSecret;
-import dev.rekindle.objectstore.remote.StoreServer;
 import dev.rekindle.testing.TestCa;
 import dev.rekindle.testing.TestCa.PemPair;
 import dev.rekindle.testing.TestCertificates;
@@ -30,7 +26,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -241,25 +236,7 @@ final class StoreTable {
 
     /** The claim, prefix and tolerations only shape the volume server's pod, which a server in this process replaces. */
     private StoreRow volume() throws IOException {
-        SharedSecret secret = SharedSecret.random();
-        String key = Files.readString(certificate.key());
-        StoreServer server = keep(StoreServer.start(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                FileStore.open(Files.createDirectory(work.resolve(VOLUME))),
-                PemTls.identity(Files.readString(certificate.certificate()), key),
-                secret,
-                InstantSource.system()));
-        operator.secret(
-                "volume-" + operator.destinationName(VOLUME),
-                Map.of(
-                        "url",
-                        "https://127.0.0.1:" + server.address().getPort(),
-                        "tls.crt",
-                        Files.readString(certificate.certificate()),
-                        "tls.key",
-                        key,
-                        "request-secret",
-                        secret.base64()));
+        keep(operator.serveVolume(Files.createDirectory(work.resolve(VOLUME)), certificate, VOLUME));
         return named(VOLUME).destination("pvc: {claimName: backups, prefix: etcd/, tolerations: [{operator: Exists}]}");
     }
 

@@ -1,4 +1,4 @@
-/** Holds backups and all ways of restoring to the same store options. */
+/** Holds backups and all ways of restoring to the same store options and the same selection. */
 @NullMarked
 package dev.rekindle.architecture.stores;
 
