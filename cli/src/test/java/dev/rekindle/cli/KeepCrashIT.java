@@ -12,6 +12,9 @@ import dev.rekindle.repository.log.ReplayPlan;
 import dev.rekindle.repository.log.RestorePoint;
 import dev.rekindle.repository.log.RestoreWindow;
 import dev.rekindle.repository.replay.SnapshotBuilder;
+import dev.rekindle.repository.select.Chosen;
+import dev.rekindle.repository.select.Repository;
+import dev.rekindle.repository.select.Selector;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.EtcdApi;
@@ -41,6 +44,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -170,16 +174,18 @@ class KeepCrashIT {
     private void check(LogIndex index, Instant first, Instant last) throws IOException {
         RestoreWindow window = index.window();
         var plans = new ArrayList<ReplayPlan>();
-        int inGaps = 0;
+        var repository = new Repository(index.log().store(), index.log().directory(), index.log().verifier(), index.log().keys());
+int inGaps = 0;
+int warned = 0;
         for (Instant time : Stream.iterate(first, last::isAfter, each -> each.plusSeconds(1))
                 .toList()) {
-            var point = new RestorePoint.AtTime(time);
+            var point = new Selector.At(new RestorePoint.AtTime(time));
             if (window.gaps().stream().anyMatch(gap -> time.isAfter(gap.from()) && time.isBefore(gap.to()))) {
-                assertThatThrownBy(() -> index.resolve(point)).hasMessageContaining("in a gap");
+                assertThatThrownBy(() -> repository.resolve(point, Set.of())).hasMessageContaining("in a gap");
                 inGaps++;
                 continue;
             }
-            ReplayPlan plan = index.resolve(point);
+            Chosen plan = repository.resolve(point, Set.of());
             Instant complete = plan.warnings().isEmpty()
                     ? Collections.max(List.of(plan.time(), time.minusSeconds(4)))
                     : plan.time();
@@ -189,7 +195,8 @@ class KeepCrashIT {
             assertThat(writes.tailMap(plan.revision(), false).values())
                     .as("left out at %s, seed %d", time, seed)
                     .noneMatch(write -> write.answered().isBefore(complete));
-            plans.add(plan);
+            plan.replay().ifPresent(plans::add);
+warned += plan.warnings().isEmpty() ? 0 : 1;
         }
         assertThat(window.gaps()).isNotEmpty();
         assertThat(LogCheck.of(index.log()).problems()).isEmpty();
@@ -204,7 +211,7 @@ class KeepCrashIT {
                 "%d writes; %d seconds resolve, %d of them with a warning; %d seconds in %d gaps; %d built%n",
                 writes.size(),
                 plans.size(),
-                plans.stream().filter(plan -> !plan.warnings().isEmpty()).count(),
+                warned,
                 inGaps,
                 window.gaps().size(),
                 builds);

@@ -31,7 +31,7 @@ record RefusalReport(Source source, RefusalException refusal, Selector selector,
             case BAD_SIGNATURE ->
                 unverified("check that --verify-key matches the key that signs your backups; rekindle list --verify-key shows the trusted ones");
             case INCOMPLETE -> unverified("restore from another backup: rekindle list shows which are complete");
-            case TWO_ETCDS -> ambiguous("use a separate directory for each cluster, and " + choices());
+            case TWO_ETCDS -> ambiguous(choices() + "; if both etcds run, use a separate directory for each cluster");
             case WENT_BACK, UNDONE -> ambiguous(choices());
             case NOT_RECORDED ->
                 selector.equals(END) && refusal.candidates().isEmpty()

@@ -347,8 +347,7 @@ class SnapshotBuilderIT {
                 plan.time(),
                 source.log.list(),
                 List.of(),
-                plan.highestRevision(),
-                List.of());
+                plan.highestRevision());
     }
 
     private static UnaryOperator<List<Change>> falsify(String value) {

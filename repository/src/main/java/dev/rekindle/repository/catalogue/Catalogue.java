@@ -83,10 +83,6 @@ public record Catalogue(
                 new StoredHistory(records, history.ignored()));
     }
 
-    public void requireNewerChecked(Optional<CatalogueEntry> chosen, Instant before) throws ObjectStoreException {
-        requireChecked(chosen.map(CatalogueEntry::time).orElse(Instant.MIN), before);
-    }
-
     /** Fails if a backup of a period could not be checked, so that an older one is never taken for the latest. */
     public void requireChecked(Instant since, Instant before) throws ObjectStoreException {
         Predicate<Instant> competes = time -> !time.isBefore(since) && time.isBefore(before);

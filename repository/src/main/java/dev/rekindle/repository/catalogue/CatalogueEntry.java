@@ -3,7 +3,6 @@ package dev.rekindle.repository.catalogue;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoredObject;
-import dev.rekindle.repository.history.BackupSummary;
 import dev.rekindle.repository.history.Observation;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.manifest.SignatureCheck;
@@ -36,9 +35,6 @@ public record CatalogueEntry(
     public static final Comparator<CatalogueEntry> NEWEST_FIRST = Comparator.comparing(CatalogueEntry::time)
             .thenComparing(CatalogueEntry::key)
             .reversed();
-
-    /** Backups this close together may come from machines with different clocks, so their order is uncertain. */
-    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
     public CatalogueEntry {
         if (object.isEmpty() && manifest.isEmpty() && signature.isEmpty()) {
@@ -122,23 +118,6 @@ public record CatalogueEntry(
                         content.time().finished(),
                         content.snapshot().bootRevision(),
                         content.snapshot().bootRevision()));
-    }
-
-    /** Summarizes the verified entries, in order, for lineage checks. */
-    public static List<BackupSummary> summarize(List<CatalogueEntry> entries) {
-        return entries.stream()
-                .filter(CatalogueEntry::verified)
-                .flatMap(entry -> entry.state().readManifest().stream().map(entry::summarize))
-                .toList();
-    }
-
-    private BackupSummary summarize(Manifest content) {
-        return new BackupSummary(
-                key().value(),
-                content.source().clusterId(),
-                content.snapshot().revision(),
-                time.minus(CLOCK_TOLERANCE),
-                content.time().finished());
     }
 
     /** Returns a copy in another state. */

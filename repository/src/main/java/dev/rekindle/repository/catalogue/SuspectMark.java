@@ -79,9 +79,4 @@ public record SuspectMark(ObjectKey object, String expectedSha256, String foundS
                 .put("foundSha256", foundSha256);
         SmallObjects.create(store, BackupKeys.suspectMarkOf(object), (json + "\n").getBytes(StandardCharsets.UTF_8));
     }
-
-    /** Says that a choice has left out a suspect backup. */
-    public static String passedOver(Object backup) {
-        return "passed over " + backup + ", which is suspect: " + REASON;
-    }
 }

@@ -43,7 +43,6 @@ public final class LogIndex {
     private final ChangeLog log;
     private final List<ListedSegment> listed;
     private final List<CatalogueEntry> backups;
-    private final List<CatalogueEntry> suspects;
     private final Map<SegmentId, SegmentHeader> headers = new HashMap<>();
     private final NavigableMap<SegmentId, LogException> damaged = new TreeMap<>();
 
@@ -55,10 +54,6 @@ public final class LogIndex {
     private LogIndex(ChangeLog log, List<ListedSegment> listed, Collection<CatalogueEntry> entries) {
         this.log = log;
         this.listed = listed;
-        this.suspects = entries.stream()
-                .filter(entry -> entry.state() instanceof BackupState.Suspect
-                        && entry.directory().equals(log.directory().value()))
-                .toList();
         this.backups = entries.stream()
                 .filter(entry -> entry.verified()
                         && entry.directory().equals(log.directory().value()))
@@ -110,11 +105,6 @@ public final class LogIndex {
         return backups;
     }
 
-    /** Returns the backups that are no base because they are damaged. */
-    List<CatalogueEntry> suspects() {
-        return suspects;
-    }
-
     /** Returns the unbroken parts of the log, oldest first, with or without a backup. */
     public List<SegmentRun> runs() throws IOException {
         if (knownRuns != null) {
@@ -151,11 +141,6 @@ public final class LogIndex {
                             .mapToLong(segment -> segment.object().size())
                             .sum());
         });
-    }
-
-    /** Plans a restore. Fails with {@link LogException}, which names the nearest points that can be restored. */
-    public ReplayPlan resolve(RestorePoint point) throws IOException {
-        return aroundDamage(() -> new PointSearch(this).resolve(point));
     }
 
     /** Returns what each timeline shows of its etcd, by name and oldest first. */

@@ -14,7 +14,6 @@ import java.util.List;
  * @param segments from the one with the base's revision to the end of the unbroken log, which may be far beyond the revision
  * @param laterBackups the hashes of the timeline's backups after the base, in order; they serve as checkpoints
  * @param highestRevision of any timeline or backup; a revision bump must exceed it
- * @param warnings for the user, such as the bounds of a pause in the recording
  */
 public record ReplayPlan(
         CatalogueEntry base,
@@ -23,13 +22,11 @@ public record ReplayPlan(
         Instant time,
         List<ListedSegment> segments,
         List<HashKv> laterBackups,
-        long highestRevision,
-        List<String> warnings) {
+        long highestRevision) {
 
     public ReplayPlan {
         segments = List.copyOf(segments);
         laterBackups = List.copyOf(laterBackups);
-        warnings = List.copyOf(warnings);
     }
 
     /** Returns the manifest of the base. */

@@ -97,7 +97,6 @@ public record RestorableRun(SegmentRun run, List<CatalogueEntry> bases, RestoreW
                 time,
                 run.from(header -> header.lastRevision() >= LogIndex.revision(base)),
                 later,
-                highestRevision,
-                List.of());
+                highestRevision);
     }
 }

@@ -74,7 +74,7 @@ class LogIndexTest {
         new SuspectMark(second, "a", "b").write(written.store);
 
         assertThat(written.resolve(400).backup().key()).isEqualTo(first);
-        assertThat(written.resolve(400).warnings()).containsExactly(SuspectMark.passedOver(second));
+        assertThat(written.resolve(400).warnings()).containsExactly("passed over " + second + ", which is suspect: " + SuspectMark.REASON);
         assertThat(written.resolve(200).warnings()).isEmpty();
     }
 
