@@ -41,9 +41,11 @@ public record ChosenSnapshot(
     public static ChosenSnapshot once(Object... flags) throws Exception {
         Path scratch = Files.createTempDirectory(Path.of("target"), "scratch");
         var user = new User(Map.of("TMPDIR", scratch.toString()), new StringBuilder());
-        try (OpenedSnapshot snapshot = OpenedSnapshot.open(CommandLine.populateCommand(
+        try (OpenedSnapshot snapshot = OpenedSnapshot.open(
+                CommandLine.populateCommand(
                         new RecoverFlags(),
-                        Stream.of(flags).map(String::valueOf).toArray(String[]::new)), user)) {
+                        Stream.of(flags).map(String::valueOf).toArray(String[]::new)),
+                user)) {
             assertThat(scratch).isEmptyDirectory();
             return new ChosenSnapshot(
                     snapshot.file().revision(),

@@ -174,9 +174,13 @@ class KeepCrashIT {
     private void check(LogIndex index, Instant first, Instant last) throws IOException {
         RestoreWindow window = index.window();
         var plans = new ArrayList<ReplayPlan>();
-        var repository = new Repository(index.log().store(), index.log().directory(), index.log().verifier(), index.log().keys());
-int inGaps = 0;
-int warned = 0;
+        var repository = new Repository(
+                index.log().store(),
+                index.log().directory(),
+                index.log().verifier(),
+                index.log().keys());
+        int inGaps = 0;
+        int warned = 0;
         for (Instant time : Stream.iterate(first, last::isAfter, each -> each.plusSeconds(1))
                 .toList()) {
             var point = new Selector.At(new RestorePoint.AtTime(time));
@@ -196,7 +200,7 @@ int warned = 0;
                     .as("left out at %s, seed %d", time, seed)
                     .noneMatch(write -> write.answered().isBefore(complete));
             plan.replay().ifPresent(plans::add);
-warned += plan.warnings().isEmpty() ? 0 : 1;
+            warned += plan.warnings().isEmpty() ? 0 : 1;
         }
         assertThat(window.gaps()).isNotEmpty();
         assertThat(LogCheck.of(index.log()).problems()).isEmpty();
@@ -209,12 +213,7 @@ warned += plan.warnings().isEmpty() ? 0 : 1;
         }
         System.out.printf(
                 "%d writes; %d seconds resolve, %d of them with a warning; %d seconds in %d gaps; %d built%n",
-                writes.size(),
-                plans.size(),
-                warned,
-                inGaps,
-                window.gaps().size(),
-                builds);
+                writes.size(), plans.size(), warned, inGaps, window.gaps().size(), builds);
     }
 
     private void compare(ChangeLog log, ReplayPlan plan) throws IOException {

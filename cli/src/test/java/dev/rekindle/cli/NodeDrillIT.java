@@ -53,12 +53,15 @@ class NodeDrillIT {
         Object[] drill = {"drill", "--from", backups, "--etcd", etcd.resolveSibling("")};
 
         backUp("later");
-        assertThat(CommandLineRun.of(drill).orFail().out()).as("by the store's records").contains("key later-");
+        assertThat(CommandLineRun.of(drill).orFail().out())
+                .as("by the store's records")
+                .contains("key later-");
 
         try (var others = Files.newDirectoryStream(backups, "{node,later}-*")) {
             others.forEach(DrillFiles::delete);
         }
-        DrillFiles.delete(backups.resolve(BackupKeys.historyOf(ObjectPrefix.ROOT).value()));
+        DrillFiles.delete(
+                backups.resolve(BackupKeys.historyOf(ObjectPrefix.ROOT).value()));
         assertThat(host.rekindle(drill).orFail().out()).as("by the journals").contains("key first-");
         assertThat(keepDrill().message()).startsWith("restored first-").contains("was undone");
     }
@@ -100,8 +103,10 @@ class NodeDrillIT {
     private KeptDrills.Run keepDrill() throws IOException {
         var files = new AgentFiles(backups);
         files.write(KeptDrills.NONE);
-        try (RunningCommand keep = host.start("keep", "--control-plane", "--with-agent", "--drill=@weekly", "--min-free=1MiB")) {
-            Await.pollSlowly("a drill", Duration.ofMinutes(2), () -> keep.output().contains("the drill "), keep::output);
+        try (RunningCommand keep =
+                host.start("keep", "--control-plane", "--with-agent", "--drill=@weekly", "--min-free=1MiB")) {
+            Await.pollSlowly(
+                    "a drill", Duration.ofMinutes(2), () -> keep.output().contains("the drill "), keep::output);
         }
         return files.drills().last().orElseThrow();
     }

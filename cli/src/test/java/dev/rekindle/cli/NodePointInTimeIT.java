@@ -104,10 +104,14 @@ class NodePointInTimeIT {
             Path backups = Files.createDirectories(host.path("/var/lib/rekindle"));
             try (FileStore store = FileStore.open(backups);
                     var recorder = recorder(host, store)) {
-                recorder.takeBase(() -> host.rekindle("backup", "--control-plane").orFail());
+                recorder.takeBase(
+                        () -> host.rekindle("backup", "--control-plane").orFail());
                 host.put("/keys/a", "x");
                 String key = host.rekindle("backup", "--control-plane", "--name", "newer", "-o", "json")
-                        .orFail().json().path("key").asText();
+                        .orFail()
+                        .json()
+                        .path("key")
+                        .asText();
                 host.put("/keys/b", "x");
                 recorder.awaitMark(Instant.now());
                 assertThat(NodeRestoreIT.plan(host, "--from", backups)).contains("has newer changes", "--at end");
@@ -115,7 +119,8 @@ class NodePointInTimeIT {
                 NodeRestoreIT.damage(backups.resolve(key));
             }
             JsonNode restore = host.rekindle("node", "restore", "--at", "end", "--yes", "--roll-back", "-o", "json")
-                    .orFail().json();
+                    .orFail()
+                    .json();
 
             assertThat(restore.at("/plan/0").asText()).contains("/backup-", "with later changes");
             assertThat(restore.path("plan").toString()).contains("WARNING: passed over newer-");
@@ -127,7 +132,8 @@ class NodePointInTimeIT {
     @Test
     void ignoresSegmentsThatArriveWhileTheMembersAreAsked() throws Exception {
         try (EtcdHosts hosts = EtcdHosts.start(directory, 1);
-                FileStore store = FileStore.open(Files.createDirectories(hosts.host(1).path("/var/lib/rekindle")));
+                FileStore store =
+                        FileStore.open(Files.createDirectories(hosts.host(1).path("/var/lib/rekindle")));
                 var recorder = recorder(hosts.host(1), store)) {
             EtcdHosts.Host host = hosts.host(1);
             recorder.takeBase(() -> host.rekindle("backup", "--control-plane").orFail());
@@ -154,8 +160,18 @@ class NodePointInTimeIT {
                 }
             };
             Optional<String> none = Optional.empty();
-            var request = new NodeRequest(none, none, List.of(), List.of(), none, false, none, none, none,
-                    TypedPoint.parse(Optional.of("end"), Optional.empty(), none, user), Optional.empty());
+            var request = new NodeRequest(
+                    none,
+                    none,
+                    List.of(),
+                    List.of(),
+                    none,
+                    false,
+                    none,
+                    none,
+                    none,
+                    TypedPoint.parse(Optional.of("end"), Optional.empty(), none, user),
+                    Optional.empty());
 
             NodeOutcome outcome = new NodeCommands(new NodeRoot(host.path("/")), user, EtcdHosts.TIMEOUT, "test")
                     .restore(Optional.of(request), Optional.empty(), Optional.empty());
@@ -171,21 +187,29 @@ class NodePointInTimeIT {
             Path backups = host.path("/var/lib/rekindle");
             try (RunningCommand keep = host.start("keep", "--control-plane", "--continuous", "--min-free", "1MiB")) {
                 awaitRecorded(host, keep, "first");
-                host.rekindle("node", "restore", "--at", "end", "--yes", "--roll-back").orFail();
+                host.rekindle("node", "restore", "--at", "end", "--yes", "--roll-back")
+                        .orFail();
                 awaitRecorded(host, keep, "undone");
                 host.rekindle("node", "undo", "--yes").orFail();
                 awaitRecorded(host, keep, "second");
-                CommandLineRun.of("snapshot", "build", backups.toUri(), directory.resolve("end.db"), "--at", "end").orFail();
-                assertThat(NodeRestoreIT.plan(host, "--at", "end")).containsOnlyOnce("WARNING").contains("this cluster works");
+                CommandLineRun.of("snapshot", "build", backups.toUri(), directory.resolve("end.db"), "--at", "end")
+                        .orFail();
+                assertThat(NodeRestoreIT.plan(host, "--at", "end"))
+                        .containsOnlyOnce("WARNING")
+                        .contains("this cluster works");
 
-                host.rekindle("node", "restore", "--at", "end", "--yes", "--roll-back").orFail();
+                host.rekindle("node", "restore", "--at", "end", "--yes", "--roll-back")
+                        .orFail();
                 awaitRecorded(host, keep, "third");
                 host.loseData();
                 host.systemctl("start");
                 awaitRecorded(host, keep, "emptied");
-                CommandLineRun refused = host.rekindle("node", "restore", "--at", "end", "--yes", "--roll-back", "-o", "json");
+                CommandLineRun refused =
+                        host.rekindle("node", "restore", "--at", "end", "--yes", "--roll-back", "-o", "json");
 
-                assertThat(refused.json().at("/error/reason").asText()).as(refused.toString()).isEqualTo("BackupAmbiguous");
+                assertThat(refused.json().at("/error/reason").asText())
+                        .as(refused.toString())
+                        .isEqualTo("BackupAmbiguous");
                 NodeRestoreIT.follow(host, refused, "--yes").orFail();
                 assertThat(host.keys()).containsExactly("first", "second", "third");
             }
@@ -197,21 +221,28 @@ class NodePointInTimeIT {
         host.put("/keys/" + key, "x");
         Instant written = Instant.now().plusSeconds(1);
         try (FileStore store = FileStore.open(Files.createDirectories(host.path("/var/lib/rekindle")))) {
-            Await.pollSlowly("the log to have " + key, EtcdHosts.TIMEOUT, () -> {
-                host.awaitWrites();
-                try {
-                    return LogIndex.read(new ChangeLog(store, ObjectPrefix.ROOT)).window().last()
-                            .filter(range -> range.to().isAfter(written))
-                            .isPresent();
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            }, keep::output);
+            Await.pollSlowly(
+                    "the log to have " + key,
+                    EtcdHosts.TIMEOUT,
+                    () -> {
+                        host.awaitWrites();
+                        try {
+                            return LogIndex.read(new ChangeLog(store, ObjectPrefix.ROOT))
+                                    .window()
+                                    .last()
+                                    .filter(range -> range.to().isAfter(written))
+                                    .isPresent();
+                        } catch (IOException e) {
+                            throw new UncheckedIOException(e);
+                        }
+                    },
+                    keep::output);
         }
     }
 
     private static DrillRecorder recorder(EtcdHosts.Host host, FileStore store) throws IOException {
-        TlsFiles tls = LocalEtcd.find(new NodeRoot(host.path("/"))).orElseThrow().clientTls();
+        TlsFiles tls =
+                LocalEtcd.find(new NodeRoot(host.path("/"))).orElseThrow().clientTls();
         return new DrillRecorder(
                 new ChangeLog(store, ObjectPrefix.ROOT),
                 ObjectEncoding.PLAIN,

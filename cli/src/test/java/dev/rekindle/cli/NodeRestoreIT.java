@@ -135,7 +135,9 @@ class NodeRestoreIT {
             assertThat(host.keys()).containsExactly("after", "before");
             Path damaged = Files.writeString(host.path("/var/lib/rekindle-node/journal-3.json"), "{");
             Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
-            assertThat(host.rekindle("backup", "--control-plane", "--to", elsewhere.toUri()).orFail().err())
+            assertThat(host.rekindle("backup", "--control-plane", "--to", elsewhere.toUri())
+                            .orFail()
+                            .err())
                     .contains("journal-3.json is unreadable");
             assertThat(published(elsewhere)).containsExactly(HistoryRecord.Kind.UNDONE, HistoryRecord.Kind.RESTORED);
             Files.delete(damaged);
@@ -145,7 +147,9 @@ class NodeRestoreIT {
             host.systemctl("start");
             host.awaitWrites();
             host.rekindle("backup", "--control-plane", "--name", "emptied").orFail();
-            assertThat(published(backups)).containsExactly(HistoryRecord.Kind.RESTORED, HistoryRecord.Kind.UNDONE, HistoryRecord.Kind.RESTORED);
+            assertThat(published(backups))
+                    .containsExactly(
+                            HistoryRecord.Kind.RESTORED, HistoryRecord.Kind.UNDONE, HistoryRecord.Kind.RESTORED);
             assertThat(plan(host, "--before", lost)).contains("/node-").doesNotContain("emptied");
             CommandLineRun refused = host.rekindle("node", "restore", "--latest", "--yes", "--roll-back", "-o", "json");
             assertThat(refused.json().at("/error/reason").asText()).isEqualTo("BackupAmbiguous");
@@ -164,12 +168,20 @@ class NodeRestoreIT {
                 first.await(EtcdHosts.TIMEOUT).orFail();
                 late.rekindle(join).orFail();
             }
-            assertThat(late.rekindle("node", "undo", "--yes", "--timeout", "5s").err()).contains("does not serve");
+            assertThat(late.rekindle("node", "undo", "--yes", "--timeout", "5s").err())
+                    .contains("does not serve");
             assertThat(NodeHistory.read(new NodeRoot(late.path("/"))))
                     .extracting(HistoryRecord::kind)
                     .containsExactly(HistoryRecord.Kind.RESTORED);
             hosts.host(1).awaitWrites();
-            late.rekindle("backup", "--control-plane", "--name", "alive", "--endpoints", hosts.host(1).endpoint(), "--no-compare")
+            late.rekindle(
+                            "backup",
+                            "--control-plane",
+                            "--name",
+                            "alive",
+                            "--endpoints",
+                            hosts.host(1).endpoint(),
+                            "--no-compare")
                     .orFail();
             assertThat(published(late.path("/var/lib/rekindle"))).containsExactly(HistoryRecord.Kind.RESTORED);
 
@@ -178,7 +190,8 @@ class NodeRestoreIT {
             late.rekindle("backup", "--control-plane", "--no-compare").orFail();
 
             for (Host host : List.of(hosts.host(1), late)) {
-                assertThat(published(host.path("/var/lib/rekindle"))).containsExactly(HistoryRecord.Kind.RESTORED, HistoryRecord.Kind.UNDONE);
+                assertThat(published(host.path("/var/lib/rekindle")))
+                        .containsExactly(HistoryRecord.Kind.RESTORED, HistoryRecord.Kind.UNDONE);
             }
         }
     }
@@ -190,7 +203,10 @@ class NodeRestoreIT {
             Host host = hosts.host(1);
             host.put("/keys/after", "x");
             String key = host.rekindle("backup", "--control-plane", "--name", "marked", "-o", "json")
-                    .orFail().json().path("key").asText();
+                    .orFail()
+                    .json()
+                    .path("key")
+                    .asText();
             Path marked = host.path("/var/lib/rekindle/" + key);
             new SuspectMark(new ObjectKey(key), "a", "b").write(store);
 
@@ -198,7 +214,8 @@ class NodeRestoreIT {
             assertThat(plan(host, "--from", marked)).contains(key + ", which is verified");
 
             damage(marked);
-            assertThat(plan(host, "--from", marked.resolveSibling(""))).contains("/backup-", "WARNING: passed over " + key);
+            assertThat(plan(host, "--from", marked.resolveSibling("")))
+                    .contains("/backup-", "WARNING: passed over " + key);
         }
     }
 
@@ -400,12 +417,17 @@ class NodeRestoreIT {
     }
 
     static String plan(Host host, String flag, Object value) {
-        return host.rekindle("node", "restore", flag, value, "--dry-run", "-o", "json").orFail().json().path("plan").toString();
+        return host.rekindle("node", "restore", flag, value, "--dry-run", "-o", "json")
+                .orFail()
+                .json()
+                .path("plan")
+                .toString();
     }
 
     /** Runs the first command that a refusal has printed. */
     static CommandLineRun follow(Host host, CommandLineRun refused, String more) {
-        Matcher command = Pattern.compile("rekindle (node restore [^(]+)").matcher(refused.json().at("/error/next").asText());
+        Matcher command = Pattern.compile("rekindle (node restore [^(]+)")
+                .matcher(refused.json().at("/error/next").asText());
         assertThat(command.find()).as(refused.toString()).isTrue();
         return host.rekindle((Object[]) (command.group(1) + more).split(" ", -1));
     }
@@ -413,10 +435,11 @@ class NodeRestoreIT {
     /** Returns the kind of each stored record, oldest first. */
     private static List<HistoryRecord.Kind> published(Path backups) throws IOException {
         try (FileStore store = FileStore.open(backups)) {
-            return new CatalogueReader(store, Optional.empty()).read(ObjectPrefix.ROOT).history().byKey().values().stream()
-                    .sorted(Comparator.comparing(HistoryRecord::time))
-                    .map(HistoryRecord::kind)
-                    .toList();
+            return new CatalogueReader(store, Optional.empty())
+                    .read(ObjectPrefix.ROOT).history().byKey().values().stream()
+                            .sorted(Comparator.comparing(HistoryRecord::time))
+                            .map(HistoryRecord::kind)
+                            .toList();
         }
     }
 

@@ -1,13 +1,5 @@
 package dev.rekindle.controller;
 
-import java.time.Instant;
-import dev.rekindle.repository.encoding.ObjectEncoding;
-import dev.rekindle.repository.manifest.SigningKeys;
-import java.util.Map;
-import dev.rekindle.repository.log.SegmentId;
-import dev.rekindle.repository.log.SegmentHeader;
-import dev.rekindle.repository.log.SegmentFile;
-import dev.rekindle.repository.log.TimeMark;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,6 +11,12 @@ import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.controller.metrics.Metric;
 import dev.rekindle.controller.metrics.Scrape;
 import dev.rekindle.controller.volume.SimulatedVolumeServer;
+import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.log.SegmentFile;
+import dev.rekindle.repository.log.SegmentHeader;
+import dev.rekindle.repository.log.SegmentId;
+import dev.rekindle.repository.log.TimeMark;
+import dev.rekindle.repository.manifest.SigningKeys;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
@@ -36,7 +34,9 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -137,24 +137,35 @@ class ContinuousIT {
                     id, Optional.empty(), Optional.empty(), "cafe", 1, 1, 1, marks, List.of(), List.of(), List.of());
             SegmentFile file = SegmentFile.seal(header, List.of(), ObjectEncoding.PLAIN, Optional.empty());
             String foreign = "production/" + site.namespace() + "/edge/change_log/" + id.path();
-            unsigned.server().requests().put(unsigned.name(), foreign, file.bytes().toByteArray());
+            unsigned.server()
+                    .requests()
+                    .put(unsigned.name(), foreign, file.bytes().toByteArray());
             site.apply("apiVersion: v1\nkind: Secret\nmetadata: {name: signing, namespace: " + site.namespace()
-                    + "}\nstringData: " + Serialization.asJson(Map.of("privateKey", SigningKeys.generate().privatePem())));
+                    + "}\nstringData: "
+                    + Serialization.asJson(
+                            Map.of("privateKey", SigningKeys.generate().privatePem())));
 
             try (var _ = RunningController.start(api, site.namespace(), RunningController.Options.DEFAULT)) {
                 String copy = site.destination(
                         signing, signing.server().access(), "{from: All}", "signing: {keySecret: {name: signing}}");
                 var schedule = schedule(site, "edge", "edge", etcd, site.destination(unsigned), copy);
-                await(schedule, status -> status.lastSuccess() != null && !segments(signing).isEmpty());
+                await(
+                        schedule,
+                        status -> status.lastSuccess() != null
+                                && !segments(signing).isEmpty());
                 etcd.api().put("just before", "the shutdown");
             }
 
-            assertThat(segments(signing)).doesNotContain(foreign).hasSize(segments(unsigned).size() - 1);
+            assertThat(segments(signing))
+                    .doesNotContain(foreign)
+                    .hasSize(segments(unsigned).size() - 1);
         }
     }
 
     private static List<String> segments(S3Bucket bucket) {
-        return bucket.server().requests().keys(bucket.name()).stream().filter(key -> key.endsWith(".segment")).toList();
+        return bucket.server().requests().keys(bucket.name()).stream()
+                .filter(key -> key.endsWith(".segment"))
+                .toList();
     }
 
     /** Creates a schedule whose timetable takes no backup during a test. */

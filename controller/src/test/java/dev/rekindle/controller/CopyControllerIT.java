@@ -1,16 +1,5 @@
 package dev.rekindle.controller;
 
-import dev.rekindle.repository.history.HistoryRecord;
-import java.util.Optional;
-import java.nio.file.Path;
-import dev.rekindle.objectstore.ObjectKey;
-import dev.rekindle.repository.BackupKeys;
-import java.nio.file.Files;
-import java.time.Instant;
-import dev.rekindle.objectstore.ObjectPrefix;
-import org.junit.jupiter.api.io.TempDir;
-import dev.rekindle.repository.catalogue.StoredHistory;
-import java.io.IOException;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,7 +11,13 @@ import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.controller.backup.BackupReconciler;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.file.FileStore;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.StoredHistory;
 import dev.rekindle.repository.encoding.PrivateKeys;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.repository.manifest.SigningKeys;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Bytes;
@@ -43,18 +38,23 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import dev.rekindle.objectstore.file.FileStore;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests copies with the whole controller, between two different real stores. */
 @ApiServer
@@ -146,11 +146,13 @@ class CopyControllerIT {
         String from = site.destination(first);
         String to = site.destination(second);
         backup("one", from, to);
-        var key = new ObjectKey("production/" + requireNonNull(awaitCopied("one").object()).key());
+        var key = new ObjectKey(
+                "production/" + requireNonNull(awaitCopied("one").object()).key());
         try (var store = FileStore.open(directory)) {
             StoredHistory.publish(
                     store, BackupKeys.directoryOf(key), HistoryRecord.undone(Instant.now(), "aa"), Optional.empty());
-            ObjectKey record = store.list(ObjectPrefix.ROOT).objects().getFirst().key();
+            ObjectKey record =
+                    store.list(ObjectPrefix.ROOT).objects().getFirst().key();
             first.server().requests().put(first.name(), record.value(), Files.readAllBytes(store.path(record)));
         }
 

@@ -1,8 +1,5 @@
 package dev.rekindle.controller;
 
-import dev.rekindle.repository.catalogue.StoredHistory;
-import dev.rekindle.repository.history.HistoryRecord;
-import dev.rekindle.repository.log.SegmentId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.Condition;
@@ -34,10 +31,13 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.StoredHistory;
 import dev.rekindle.repository.encoding.DataKey;
 import dev.rekindle.repository.encoding.Decoding;
 import dev.rekindle.repository.encoding.KeyCheck;
 import dev.rekindle.repository.encoding.PrivateKeys;
+import dev.rekindle.repository.history.HistoryRecord;
+import dev.rekindle.repository.log.SegmentId;
 import dev.rekindle.repository.manifest.ControlPlane;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.manifest.ManifestJson;
@@ -332,7 +332,8 @@ class NodeAgentIT {
         try (var disk = FileStore.open(files.directory())) {
             StoredHistory.publish(disk, ObjectPrefix.ROOT, HistoryRecord.undone(Instant.now(), "aa"), Optional.empty());
         }
-        Path segment = file("change_log/" + SegmentId.first(Instant.now(), Optional.empty()).path());
+        Path segment = file(
+                "change_log/" + SegmentId.first(Instant.now(), Optional.empty()).path());
         Files.createDirectories(segment.getParent());
         Files.writeString(segment, "damaged");
         patchSchedule("{continuous: {window: 3h}, template: {copies: [" + destination(bucket, PrivateKeys.generate())

@@ -169,12 +169,16 @@ class UndoIT {
             assertThat(dry.object()).as(dry.message()).asString().contains("/after-");
         }
 
-        installation.admin().resource("""
+        installation
+                .admin()
+                .resource("""
                 apiVersion: rekindle.dev/v1alpha1
                 kind: EtcdBackup
                 metadata: {name: accepted, labels: {rekindle.dev/accept: 'true'}}
                 spec: {source: {statefulSet: {name: etcd}}, destination: {name: %s}}
-                """.formatted(store)).inNamespace(installation.namespace()).create();
+                """.formatted(store))
+                .inNamespace(installation.namespace())
+                .create();
         new Workflows(installation).awaitBackup("accepted");
         List<String> published = records();
         assertThat(published).hasSize(3).anyMatch(record -> record.contains("ACCEPTED"));
@@ -187,7 +191,8 @@ class UndoIT {
     }
 
     private List<String> records() {
-        ObjectPrefix history = BackupKeys.historyOf(new ObjectPrefix("production/" + installation.namespace() + "/etcd/"));
+        ObjectPrefix history =
+                BackupKeys.historyOf(new ObjectPrefix("production/" + installation.namespace() + "/etcd/"));
         var requests = bucket.server().requests();
         return requests.keys(bucket.name()).stream()
                 .filter(key -> key.startsWith(history.value()))

@@ -60,7 +60,8 @@ final class PointInTimeSteps implements Caller {
             TimeMark _ = recorder.awaitMark(Instant.now());
             replay = Optional.of(file -> {
                 try (var source = new Source(Place.of(url, KeyFiles.NONE), this)) {
-                    return source.select(new Selector.At(new RestorePoint.AtTime(second)), Set.of()).build(file);
+                    return source.select(new Selector.At(new RestorePoint.AtTime(second)), Set.of())
+                            .build(file);
                 }
             });
             return List.of(new Fact("the second before", second.toString()));

@@ -157,7 +157,10 @@ final class StoreDamageCases implements AutoCloseable {
 
     private DamagedSnapshot damage(String name, String checkedAgainst, Damaged at) {
         return new DamagedSnapshot(
-                name, checkedAgainst, () -> drillDirectory.find(at.object().value()), DamagedSnapshot.ExpectedFailure.INVALID);
+                name,
+                checkedAgainst,
+                () -> drillDirectory.find(at.object().value()),
+                DamagedSnapshot.ExpectedFailure.INVALID);
     }
 
     private byte[] originalManifest() {

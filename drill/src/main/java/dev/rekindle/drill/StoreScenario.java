@@ -149,7 +149,10 @@ public final class StoreScenario implements DrillScenario {
 
     private List<Fact> requireNewest(BackupResult saved) throws Exception {
         try (Source source = drillDirectory().source(drillDirectory().prefix().value())) {
-            CatalogueEntry found = source.select(Selector.LATEST, Set.of()).chosen().orElseThrow().backup();
+            CatalogueEntry found = source.select(Selector.LATEST, Set.of())
+                    .chosen()
+                    .orElseThrow()
+                    .backup();
             StoredObject put = saved.object();
             StoredObject listed = found.object().orElseThrow();
             if (!put.key().name().equals(listed.key().name())

@@ -1,6 +1,5 @@
 package dev.rekindle.drill;
 
-import java.util.ArrayList;
 import dev.rekindle.drill.check.DrillStep;
 import dev.rekindle.drill.check.Fact;
 import dev.rekindle.localize.request.Expectations;
@@ -18,6 +17,7 @@ import dev.rekindle.source.failure.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -49,7 +49,8 @@ public final class UserSnapshot {
     public static UserSnapshot ofBackup(Source source, Selector selector, Callable<SelectedSnapshot> lookup, Path dir) {
         String subject = switch (selector) {
             case Selector.At _ -> "a point in time in ";
-            case Selector.Latest(Instant before) when source.place().isDirectory() ->
+            case Selector.Latest(Instant before)
+            when source.place().isDirectory() ->
                 "the newest backup " + (before.equals(Instant.MAX) ? "" : "before " + before + " ") + "in ";
             default -> "the backup ";
         };

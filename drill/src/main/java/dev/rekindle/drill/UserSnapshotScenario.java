@@ -166,7 +166,8 @@ public final class UserSnapshotScenario implements DrillScenario, RestoredEtcdCh
     }
 
     private Optional<Chosen> ofControlPlane() {
-        return snapshot.chosen().filter(chosen -> chosen.manifest().controlPlane().isPresent());
+        return snapshot.chosen()
+                .filter(chosen -> chosen.manifest().controlPlane().isPresent());
     }
 
     /** Returns why a control plane's backup is drilled without an API server. */

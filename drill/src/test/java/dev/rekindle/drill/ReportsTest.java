@@ -24,7 +24,8 @@ class ReportsTest {
 
     @Test
     void reportWithoutStepsFails() {
-        var empty = new DrillReport("nothing", Instant.EPOCH, SECOND, List.of(), List.of(), List.of(), List.of(), List.of());
+        var empty = new DrillReport(
+                "nothing", Instant.EPOCH, SECOND, List.of(), List.of(), List.of(), List.of(), List.of());
 
         assertThat(empty.verified()).isFalse();
         assertThat(empty.exitCode()).isEqualTo(ExitCode.SNAPSHOT);
@@ -35,7 +36,14 @@ class ReportsTest {
         var accepted =
                 new DamageResult("a forgery", "the manifest", DrillVerdict.FAILED, "", "it was accepted", SECOND);
         var report = new DrillReport(
-                "x", Instant.EPOCH, SECOND, List.of(proved("etcd runs")), List.of(accepted), List.of(), List.of(), List.of());
+                "x",
+                Instant.EPOCH,
+                SECOND,
+                List.of(proved("etcd runs")),
+                List.of(accepted),
+                List.of(),
+                List.of(),
+                List.of());
 
         assertThat(report.verified()).isFalse();
         assertThat(report.exitCode()).isEqualTo(ExitCode.SNAPSHOT);
@@ -52,7 +60,14 @@ class ReportsTest {
                 "",
                 ExitCode.DONE);
         var report = new DrillReport(
-                "<i>", Instant.EPOCH, SECOND, List.of(step), List.of(), List.of(), List.of(new Fact("sha256", "ab")), List.of("skipped <b>"));
+                "<i>",
+                Instant.EPOCH,
+                SECOND,
+                List.of(step),
+                List.of(),
+                List.of(),
+                List.of(new Fact("sha256", "ab")),
+                List.of("skipped <b>"));
 
         String page = HtmlReport.html(report);
 
@@ -79,7 +94,8 @@ class ReportsTest {
                 List.of(new DamageResult(
                         "an empty file", "alone", DrillVerdict.PROVED, "SnapshotCorrupt", "m", SECOND)),
                 List.of(),
-                List.of(), List.of());
+                List.of(),
+                List.of());
 
         Document xml = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()

@@ -67,7 +67,8 @@ final class BackupSource implements AutoCloseable {
             throws IOException, CommandFailedException {
         KeyFiles keys = request.keys();
         Place home = Place.ofRecovery(keys)
-                .orElseGet(() -> Place.of(StoreUrl.of(root.resolve(ControlPlaneNames.DIRECTORY)).resolve(""), keys));
+                .orElseGet(() -> Place.of(
+                        StoreUrl.of(root.resolve(ControlPlaneNames.DIRECTORY)).resolve(""), keys));
         Place place = request.from().isPresent() ? Place.parse(request.from().get(), keys) : home;
         if (place.url().scheme() != StoreUrl.Scheme.FILE && keys.verifier().isEmpty()) {
             throw ErrorReport.usage(
@@ -143,7 +144,9 @@ final class BackupSource implements AutoCloseable {
 
     /** Returns the lines of a plan that say what was skipped, is in doubt, or is newer. */
     static List<String> warnings(SelectedSnapshot selected) {
-        return selected.warnings().stream().map(warning -> "WARNING: " + warning + ".").toList();
+        return selected.warnings().stream()
+                .map(warning -> "WARNING: " + warning + ".")
+                .toList();
     }
 
     String url(CatalogueEntry entry) throws CommandFailedException {
@@ -152,7 +155,9 @@ final class BackupSource implements AutoCloseable {
 
     /** Returns a backup's decoded snapshot. It fails at its end if it does not match its manifest. */
     SnapshotServer.Opener opener(String key) throws IOException, CommandFailedException {
-        Chosen chosen = source.select(new Selector.Named(new ObjectKey(key)), Set.of()).chosen().orElseThrow();
+        Chosen chosen = source.select(new Selector.Named(new ObjectKey(key)), Set.of())
+                .chosen()
+                .orElseThrow();
         StoredObject object = chosen.backup().object().orElseThrow();
         ObjectStore store = source.store();
         Optional<DataKey> dataKey = source.place().keys().dataKey(chosen.manifest());

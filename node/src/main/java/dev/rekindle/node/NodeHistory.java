@@ -44,7 +44,8 @@ public final class NodeHistory {
 
     private void add(Journal journal, boolean hasOldData) {
         // A member that comes late to a restore rejoins with its ticket. Any other rejoin says nothing of the cluster.
-        Optional<JoinTicket> ticket = journal.ticket().or(journal.request()::join).flatMap(JoinTicket::decode);
+        Optional<JoinTicket> ticket =
+                journal.ticket().or(journal.request()::join).flatMap(JoinTicket::decode);
         if (ticket.isEmpty()) {
             return;
         }
@@ -54,7 +55,9 @@ public final class NodeHistory {
                 journal.clusterId(),
                 ticket.get().revision(),
                 true,
-                Optional.of(journal.backup().orElse("the snapshot of " + ticket.get().first().name())
+                Optional.of(journal.backup()
+                                .orElse("the snapshot of "
+                                        + ticket.get().first().name())
                         + (journal.request().point().isPresent() ? " up to" : " at") + " revision "
                         + (ticket.get().revision() - ticket.get().bump()))));
         journal.undone()

@@ -57,7 +57,8 @@ public record NodeRequest(
     Selector selector() {
         return point.isPresent()
                 ? new Selector.At(point.get().toPoint())
-                : new Selector.Latest(before.flatMap(TypedPoint::time).map(Instant::parse).orElse(Instant.MAX));
+                : new Selector.Latest(
+                        before.flatMap(TypedPoint::time).map(Instant::parse).orElse(Instant.MAX));
     }
 
     /** Returns the options that lead to the same backups. */
@@ -77,6 +78,7 @@ public record NodeRequest(
     }
 
     private static String flags(String flag, Stream<?> values) {
-        return values.map(value -> " " + flag + " " + ShellWord.quote(value.toString())).collect(Collectors.joining());
+        return values.map(value -> " " + flag + " " + ShellWord.quote(value.toString()))
+                .collect(Collectors.joining());
     }
 }

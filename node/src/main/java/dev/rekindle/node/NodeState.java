@@ -78,11 +78,14 @@ final class NodeState implements AutoCloseable {
 
     /** Lists the journals, newest first. Each is replaced atomically, so a reader needs no lock. */
     static List<Path> journalFiles(Path directory) throws IOException {
-        return new PosixDisk().list(directory).stream()
-                .filter(name -> name.matches("journal-\\d+\\.json"))
-                .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()).reversed())
-                .map(directory::resolve)
-                .toList();
+        return new PosixDisk()
+                .list(directory).stream()
+                        .filter(name -> name.matches("journal-\\d+\\.json"))
+                        .sorted(Comparator.comparingInt(String::length)
+                                .thenComparing(Comparator.naturalOrder())
+                                .reversed())
+                        .map(directory::resolve)
+                        .toList();
     }
 
     static Journal read(Path file) throws IOException {
@@ -92,7 +95,8 @@ final class NodeState implements AutoCloseable {
                 throw new IOException(
                         file + " is not a journal of this release; use the release of rekindle that wrote it");
             }
-            return JSON.treeToValue(json, Journal.class).writtenAt(Files.getLastModifiedTime(file).toInstant());
+            return JSON.treeToValue(json, Journal.class)
+                    .writtenAt(Files.getLastModifiedTime(file).toInstant());
         } catch (JsonProcessingException e) {
             throw new IOException(file + " is damaged; delete it, and restore again", e);
         }

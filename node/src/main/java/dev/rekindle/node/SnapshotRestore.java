@@ -55,7 +55,10 @@ record SnapshotRestore(
         try {
             DurableFiles.privateDirectory(scratch);
             // The build may get around damage with another base or state, so the plan follows it.
-            return begin(interrupted, selected, Optional.of(selected.build(builtFile()).result()));
+            return begin(
+                    interrupted,
+                    selected,
+                    Optional.of(selected.build(builtFile()).result()));
         } finally {
             new PosixDisk().deleteTree(scratch);
         }
@@ -96,7 +99,9 @@ record SnapshotRestore(
                 && interrupted.filter(old -> old.request().equals(request)).isEmpty();
         Optional<NodeRoot> saved = savedFiles(entry);
         session.user().note("verifying and staging " + (built.isPresent() ? "it" : backups.url(entry)));
-        SnapshotSource source = built.isPresent() ? new FileSource(builtFile()) : selected.stream().orElseThrow();
+        SnapshotSource source = built.isPresent()
+                ? new FileSource(builtFile())
+                : selected.stream().orElseThrow();
         Expectations expectations = built.isPresent() ? ticket.expectations() : selected.expectations();
         return replace(journal, source, expectations, saved, checked -> {
             List<String> plan = new ArrayList<>(describe(selected));

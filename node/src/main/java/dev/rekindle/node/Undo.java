@@ -68,7 +68,8 @@ record Undo(Session session) {
             MemberStatus status = startup.awaitEtcd(
                     Optional.empty(), 0, oldest.peers().size() > 1 ? session.timeout() : SINGLE_MEMBER_TIMEOUT);
             String serving = Long.toHexString(status.clusterId());
-            update(journal -> journal.undoneAt(Instant.now(), hasOtherMembers && !journal.clusterId().equals(serving)));
+            update(journal -> journal.undoneAt(
+                    Instant.now(), hasOtherMembers && !journal.clusterId().equals(serving)));
             NodeOutcome outcome = startup.complete(oldest, status, NodeOutcome.Result.UNDONE);
             update(journal -> journal.in(Journal.Phase.UNDONE));
             return outcome;

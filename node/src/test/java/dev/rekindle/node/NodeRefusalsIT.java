@@ -155,7 +155,18 @@ class NodeRefusalsIT {
 
     private static NodeRequest request(Optional<String> replaced) {
         Optional<String> none = Optional.empty();
-        return new NodeRequest(none, none, List.of(), List.of(), none, false, none, none, replaced, Optional.empty(), Optional.empty());
+        return new NodeRequest(
+                none,
+                none,
+                List.of(),
+                List.of(),
+                none,
+                false,
+                none,
+                none,
+                replaced,
+                Optional.empty(),
+                Optional.empty());
     }
 
     private void write(String file, String text) throws IOException {

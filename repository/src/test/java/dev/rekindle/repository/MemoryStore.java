@@ -44,7 +44,12 @@ public final class MemoryStore implements ObjectStore {
     /** Creates or replaces an object. */
     public synchronized StoredObject put(ObjectKey key, byte[] bytes) {
         var object = new StoredObject(
-                key, new ObjectVersion("v" + ++versions), bytes.length, Optional.empty(), Metadata.NONE, clock.instant());
+                key,
+                new ObjectVersion("v" + ++versions),
+                bytes.length,
+                Optional.empty(),
+                Metadata.NONE,
+                clock.instant());
         objects.put(key.value(), new Content(object, ByteString.copyFrom(bytes)));
         return object;
     }
@@ -127,7 +132,8 @@ public final class MemoryStore implements ObjectStore {
     @Override
     public ReadableByteChannel read(ObjectKey key, ObjectVersion version, ByteRange range) throws ObjectStoreException {
         ByteString rest = bytes(key, version).substring((int) range.offset());
-        return Channels.newChannel(rest.substring(0, (int) Math.min(rest.size(), range.length())).newInput());
+        return Channels.newChannel(
+                rest.substring(0, (int) Math.min(rest.size(), range.length())).newInput());
     }
 
     /** Returns the content of one version. */
@@ -154,9 +160,11 @@ public final class MemoryStore implements ObjectStore {
 
     private synchronized ObjectPage page(ObjectPrefix prefix, String after) {
         var page = new ArrayList<StoredObject>();
-        for (Content content : objects.subMap(after, false, prefix.value() + Character.MAX_VALUE, false).values()) {
+        for (Content content : objects.subMap(after, false, prefix.value() + Character.MAX_VALUE, false)
+                .values()) {
             if (page.size() == PAGE_SIZE) {
-                return new ObjectPage(page, Optional.of(new PageToken(page.getLast().key().value())));
+                return new ObjectPage(
+                        page, Optional.of(new PageToken(page.getLast().key().value())));
             }
             page.add(content.object());
         }

@@ -38,14 +38,17 @@ final class DruidSnapshot implements SelectedSnapshot {
     }
 
     @Override
-    public BuiltSnapshot build(Path file) throws IOException, RestoreException, CommandFailedException, InterruptedException {
+    public BuiltSnapshot build(Path file)
+            throws IOException, RestoreException, CommandFailedException, InterruptedException {
         Path full = file.resolveSibling(".full-" + file.getFileName());
         ObjectStore store = source.store();
-        StoredObject object = store.head(source.key()).orElseThrow(() -> new NoSuchFileException(source.place().toString()));
+        StoredObject object = store.head(source.key())
+                .orElseThrow(() -> new NoSuchFileException(source.place().toString()));
         try {
             // Only unpacking tells the real size.
             Replay.requireRoom(file, 2 * object.size());
-            Replay.download(UnpackedSource.of(TicketSource.stored(store, object, source.root(), source.caller())), full);
+            Replay.download(
+                    UnpackedSource.of(TicketSource.stored(store, object, source.root(), source.caller())), full);
             Replay.requireRoom(file, Files.size(full));
             ReplayResult result = SnapshotBuilder.buildFromDruid(full, store, ObjectPrefix.ROOT, point, file);
             point = new RestorePoint.AtRevision(result.revision(), Optional.empty());

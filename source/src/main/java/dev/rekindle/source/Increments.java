@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 /** What the user wants done with the delta snapshots that follow a full snapshot of etcd-druid. */
 public record Increments(boolean ignored, boolean replayed) {
     /** Selects a full snapshot with its increments, by default all of them. */
-    SelectedSnapshot select(Source source, Selector selector) throws IOException, CommandFailedException, UsageException {
+    SelectedSnapshot select(Source source, Selector selector)
+            throws IOException, CommandFailedException, UsageException {
         Place place = source.place();
         refuseIf(ignored, "--ignore-increments");
         refuseIf(place.keys().verifier().isPresent(), "--verify-key, because etcd-druid signs nothing");
@@ -31,12 +32,14 @@ public record Increments(boolean ignored, boolean replayed) {
                             "specify its Full-… file")
                     .asException();
         }
-        return new DruidSnapshot(source, selector instanceof Selector.At(RestorePoint point) ? point : new RestorePoint.AtEnd());
+        return new DruidSnapshot(
+                source, selector instanceof Selector.At(RestorePoint point) ? point : new RestorePoint.AtEnd());
     }
 
     private static void refuseIf(boolean given, String other) throws CommandFailedException {
         if (given) {
-            throw ErrorReport.usage("--replay-increments cannot be combined with " + other, "omit one of them").asException();
+            throw ErrorReport.usage("--replay-increments cannot be combined with " + other, "omit one of them")
+                    .asException();
         }
     }
 

@@ -32,7 +32,8 @@ final class OtherSnapshot implements SelectedSnapshot {
                     .asException();
         }
         if (describe().endsWith(".enc")) {
-            throw ErrorReport.usage(describe() + " cannot be decrypted without its manifest", "put both in one directory")
+            throw ErrorReport.usage(
+                            describe() + " cannot be decrypted without its manifest", "put both in one directory")
                     .asException();
         }
     }
@@ -59,7 +60,10 @@ final class OtherSnapshot implements SelectedSnapshot {
             SnapshotReport report = copy.scan(ScanOptions.snapshot(), ScanProgress.SILENT);
             long revision = report.bootRevision();
             return new BuiltSnapshot(
-                    new ReplayResult(revision, revision, revision, 0, 0, 0, report), Optional.empty(), flags(), List.of());
+                    new ReplayResult(revision, revision, revision, 0, 0, 0, report),
+                    Optional.empty(),
+                    flags(),
+                    List.of());
         }
     }
 
@@ -70,8 +74,10 @@ final class OtherSnapshot implements SelectedSnapshot {
         boolean plain = file.isPresent() && UnpackedStream.isPlain(file.get());
         return scratch.read(unpacked, plain ? file : Optional.empty(), 0, report -> {
             if (report.size() % report.pageSize() == 0) {
-                source.caller().note("warning: " + describe()
-                        + " has no SHA-256, like a member's db: its structure is valid, but damage within a value would go unnoticed");
+                source.caller()
+                        .note(
+                                "warning: " + describe()
+                                        + " has no SHA-256, like a member's db: its structure is valid, but damage within a value would go unnoticed");
             }
         });
     }

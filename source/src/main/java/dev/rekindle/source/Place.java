@@ -49,7 +49,8 @@ public final class Place {
         if (url.scheme() == StoreUrl.Scheme.FILE) {
             url = Files.isDirectory(url.localPath()) ? url.resolve("") : url;
         } else if (home.isPresent() && Stores.inherits(text, home.get().url())) {
-            url = new StoreUrl(url.scheme(), url.bucket(), url.path(), home.get().url().parameters());
+            url = new StoreUrl(
+                    url.scheme(), url.bucket(), url.path(), home.get().url().parameters());
         }
         return new Place(text, Optional.of(url), keys);
     }
@@ -70,7 +71,8 @@ public final class Place {
             }
             return Stores.urlOf(path.toRealPath());
         } catch (InvalidPathException e) {
-            throw ErrorReport.usage("invalid path: " + e.getReason(), "check the path").asException();
+            throw ErrorReport.usage("invalid path: " + e.getReason(), "check the path")
+                    .asException();
         } catch (IOException e) {
             throw ErrorReports.ofFile(text, e).asException();
         }
@@ -107,7 +109,8 @@ public final class Place {
 
     /** Returns the local file, if it is one. */
     public Optional<Path> file() {
-        return url.filter(one -> one.scheme() == StoreUrl.Scheme.FILE && !one.isDirectory()).map(StoreUrl::localPath);
+        return url.filter(one -> one.scheme() == StoreUrl.Scheme.FILE && !one.isDirectory())
+                .map(StoreUrl::localPath);
     }
 
     Optional<HttpSource> http() throws UsageException {
@@ -116,7 +119,9 @@ public final class Place {
 
     /** Quotes something in this place for a shell, with the parameters that were typed. Credentials become placeholders. */
     String argument(String found) {
-        String query = isUrl(typed) && typed.contains("?") ? typed.substring(typed.indexOf('?')).strip() : "";
+        String query = isUrl(typed) && typed.contains("?")
+                ? typed.substring(typed.indexOf('?')).strip()
+                : "";
         return ShellWord.quote(found
                 + (url.isEmpty()
                         ? query.replaceFirst(".+", "?QUERY")

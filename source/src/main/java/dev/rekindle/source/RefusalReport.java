@@ -27,9 +27,11 @@ record RefusalReport(Source source, RefusalException refusal, Selector selector,
             case NOT_FOUND -> missing("check the backup's name with rekindle list; a directory's URL ends in '/'");
             case NO_BACKUP, ONLY_SUSPECTS -> missing(choices());
             case NO_MANIFEST ->
-                unverified("if another tool created it, pass --without-manifest, or restore it as a file with rekindle snapshot restore");
+                unverified(
+                        "if another tool created it, pass --without-manifest, or restore it as a file with rekindle snapshot restore");
             case BAD_SIGNATURE ->
-                unverified("check that --verify-key matches the key that signs your backups; rekindle list --verify-key shows the trusted ones");
+                unverified(
+                        "check that --verify-key matches the key that signs your backups; rekindle list --verify-key shows the trusted ones");
             case INCOMPLETE -> unverified("restore from another backup: rekindle list shows which are complete");
             case TWO_ETCDS -> ambiguous(choices() + "; if both etcds run, use a separate directory for each cluster");
             case WENT_BACK, UNDONE -> ambiguous(choices());
@@ -78,7 +80,8 @@ record RefusalReport(Source source, RefusalException refusal, Selector selector,
         Optional<CatalogueEntry> backup = source.repository().catalogue().entries().stream()
                 .filter(entry -> entry.verified() && entry.directory().equals(refused.directory()))
                 .filter(entry -> entry.observation()
-                        .filter(seen -> seen.clusterId().equals(refused.clusterId()) && !seen.from().isAfter(refused.to()))
+                        .filter(seen -> seen.clusterId().equals(refused.clusterId())
+                                && !seen.from().isAfter(refused.to()))
                         .isPresent())
                 .findFirst();
         return backup.isEmpty()

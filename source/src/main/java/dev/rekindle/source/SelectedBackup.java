@@ -54,7 +54,9 @@ final class SelectedBackup implements SelectedSnapshot {
     }
 
     private void warnExcept(List<String> shown) {
-        warnings().stream().filter(each -> !shown.contains(each)).forEach(each -> source.caller().note("warning: " + each));
+        warnings().stream()
+                .filter(each -> !shown.contains(each))
+                .forEach(each -> source.caller().note("warning: " + each));
     }
 
     @Override
@@ -89,7 +91,10 @@ final class SelectedBackup implements SelectedSnapshot {
     @Override
     public String flags() throws CommandFailedException {
         return chosen.replay().isPresent()
-                ? source.flags(chosen.backup().directory(), chosen.revision(), chosen.replay().get().timeline())
+                ? source.flags(
+                        chosen.backup().directory(),
+                        chosen.revision(),
+                        chosen.replay().get().timeline())
                 : "--from " + source.argument(chosen.backup().key().value());
     }
 
@@ -98,7 +103,11 @@ final class SelectedBackup implements SelectedSnapshot {
         return chosen.replay().isPresent()
                 ? Optional.empty()
                 : Optional.of(TicketSource.source(
-                        source.store(), object(), root, TicketValues.of(chosen.manifest(), dataKey()), source.caller()));
+                        source.store(),
+                        object(),
+                        root,
+                        TicketValues.of(chosen.manifest(), dataKey()),
+                        source.caller()));
     }
 
     private StoredObject object() {
@@ -124,14 +133,18 @@ final class SelectedBackup implements SelectedSnapshot {
         }
         long size = chosen.manifest().plain().size();
         source.caller().note("verifying " + url() + " (" + ByteSize.of(size) + ")");
-        boolean plain = root.scheme() == StoreUrl.Scheme.FILE && chosen.manifest().encoding().isEmpty();
-        return scratch.read(stream.get(), plain ? Optional.of(url().localPath()) : Optional.empty(), size, this::requireMatch);
+        boolean plain = root.scheme() == StoreUrl.Scheme.FILE
+                && chosen.manifest().encoding().isEmpty();
+        return scratch.read(
+                stream.get(), plain ? Optional.of(url().localPath()) : Optional.empty(), size, this::requireMatch);
     }
 
     @Override
     public BuiltSnapshot build(Path file) throws IOException, CommandFailedException {
         ReplayResult result = chosen.replay().isPresent() ? replayAroundDamage(file) : download(file);
-        String options = chosen.replay().map(plan -> Source.pointFlags(plan.revision(), plan.timeline())).orElse(flags());
+        String options = chosen.replay()
+                .map(plan -> Source.pointFlags(plan.revision(), plan.timeline()))
+                .orElse(flags());
         return new BuiltSnapshot(result, chosen.replay(), options, warnings());
     }
 
@@ -158,7 +171,9 @@ final class SelectedBackup implements SelectedSnapshot {
     }
 
     private ReplayResult replay(ReplayPlan plan, Path file) throws IOException, CommandFailedException {
-        ChangeLog log = source.repository().index(BackupKeys.directoryOf(plan.base().key())).log();
+        ChangeLog log = source.repository()
+                .index(BackupKeys.directoryOf(plan.base().key()))
+                .log();
         Replay.requireRoom(file, SnapshotBuilder.scratchBytes(log, plan));
         return SnapshotBuilder.build(log, plan, file.toAbsolutePath().resolveSibling(""), file);
     }
@@ -180,10 +195,12 @@ final class SelectedBackup implements SelectedSnapshot {
     }
 
     private void requireMatch(SnapshotReport report) throws CommandFailedException {
-        List<String> differences = chosen.manifest().verify(report).stream().map(Object::toString).toList();
+        List<String> differences =
+                chosen.manifest().verify(report).stream().map(Object::toString).toList();
         if (!differences.isEmpty()) {
             String message = url() + " does not match its manifest: " + String.join("; ", differences);
-            throw new ErrorReport(ExitCode.SNAPSHOT, "BackupNotSound", message, "", "", "use another backup").asException();
+            throw new ErrorReport(ExitCode.SNAPSHOT, "BackupNotSound", message, "", "", "use another backup")
+                    .asException();
         }
     }
 }

@@ -182,14 +182,18 @@ public final class Source implements AutoCloseable {
     /** Returns the verified files of a backup that {@linkplain CatalogueEntry#hasFiles has some}. */
     public byte[] files(CatalogueEntry entry) throws IOException, CommandFailedException {
         Manifest files = entry.state().readManifest().flatMap(Manifest::ofFiles).orElseThrow();
-        return FilesScan.read(store(), entry.files().orElseThrow(), files, place.keys().dataKey(files));
+        return FilesScan.read(
+                store(), entry.files().orElseThrow(), files, place.keys().dataKey(files));
     }
 
     /** Returns the flags that select a state, whatever the doubts. */
     public String flags(Candidate state) throws CommandFailedException {
         return state.isBackup()
                 ? "--from " + argument(state.source().name())
-                : flags(state.source().directory(), state.revision(), state.range().orElseThrow().timeline());
+                : flags(
+                        state.source().directory(),
+                        state.revision(),
+                        state.range().orElseThrow().timeline());
     }
 
     String flags(String directory, long revision, String timeline) throws CommandFailedException {

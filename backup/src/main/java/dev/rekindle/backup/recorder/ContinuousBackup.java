@@ -1,11 +1,11 @@
 package dev.rekindle.backup.recorder;
 
-import dev.rekindle.repository.log.StoredSegment;
 import dev.rekindle.backup.recorder.RecorderState.Part;
 import dev.rekindle.etcd.ConnectionOptions;
 import dev.rekindle.etcd.Endpoint;
 import dev.rekindle.repository.encoding.ObjectEncoding;
 import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.repository.log.StoredSegment;
 import dev.rekindle.repository.manifest.ManifestSigner;
 import java.io.IOException;
 import java.time.Duration;

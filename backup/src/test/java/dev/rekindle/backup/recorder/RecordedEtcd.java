@@ -166,7 +166,8 @@ final class RecordedEtcd implements ContinuousBackup.Listener, AutoCloseable {
         ChangeLog log = log();
         var repository = new Repository(log.store(), log.directory(), log.verifier(), log.keys());
         // The timeline is named, because some tests take etcd back to an earlier revision.
-        RestoreWindow.Range last = repository.index(log.directory()).window().last().orElseThrow();
+        RestoreWindow.Range last =
+                repository.index(log.directory()).window().last().orElseThrow();
         var end = new RestorePoint.AtRevision(last.lastRevision(), Optional.of(last.timeline()));
         return SnapshotBuilder.build(
                 log,

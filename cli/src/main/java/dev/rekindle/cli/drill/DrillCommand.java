@@ -1,7 +1,5 @@
 package dev.rekindle.cli.drill;
 
-import dev.rekindle.localize.source.FileSource;
-import dev.rekindle.source.Place;
 import dev.rekindle.cli.snapshot.Pipes;
 import dev.rekindle.cli.store.NodeRootOption;
 import dev.rekindle.cli.store.StoreArgument;
@@ -25,6 +23,7 @@ import dev.rekindle.drill.check.HtmlReport;
 import dev.rekindle.etcd.Login;
 import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.request.Expectations;
+import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.node.NodeHistory;
 import dev.rekindle.node.controlplane.NodePrograms;
@@ -34,6 +33,7 @@ import dev.rekindle.repository.manifest.ManifestJson;
 import dev.rekindle.repository.select.Selector;
 import dev.rekindle.snapshot.packed.UnpackedStream;
 import dev.rekindle.source.BuildDirectory;
+import dev.rekindle.source.Place;
 import dev.rekindle.source.Replay;
 import dev.rekindle.source.ScratchSpace;
 import dev.rekindle.source.SelectedSnapshot;
@@ -176,7 +176,8 @@ public final class DrillCommand implements Subcommand {
         DrillReport report;
         try (BuildDirectory scratch = space.newDirectory()) {
             // A scenario deletes its directory, which must not take the lock with it.
-            report = drill(selector, options, Files.createDirectory(scratch.path().resolve("drill")), console);
+            report = drill(
+                    selector, options, Files.createDirectory(scratch.path().resolve("drill")), console);
         }
         write(report);
         console.result(new DrillOutput(report, reportDir.map(path -> path.resolve("report.html"))));
@@ -192,7 +193,8 @@ public final class DrillCommand implements Subcommand {
             var workload = new DrillCluster.WorkloadSpec(keys, SEED);
             return runAndClose(
                     store.isPresent()
-                            ? new StoreScenario(StoreArgument.parse(store.get()), binary, dir, workload, version, console)
+                            ? new StoreScenario(
+                                    StoreArgument.parse(store.get()), binary, dir, workload, version, console)
                             : new LocalScenario(binary, dir, workload, version),
                     console);
         }
@@ -209,7 +211,8 @@ public final class DrillCommand implements Subcommand {
     private static DrillReport runAndClose(DrillScenario scenario, Console console) throws InterruptedException {
         try (scenario) {
             if (console.format() != Format.TEXT) {
-                return Drill.run(scenario, InstantSource.system(), step -> console.note(step.verdict() + ": " + step.claim()));
+                return Drill.run(
+                        scenario, InstantSource.system(), step -> console.note(step.verdict() + ": " + step.claim()));
             }
             var printer = new ProgressPrinter(console.writer());
             printer.printHeader(scenario.subject());
@@ -219,13 +222,15 @@ public final class DrillCommand implements Subcommand {
 
     /** Takes a local snapshot that is no backup of a store. The first step opens a plain file, so a missing one has a report too. */
     private Optional<UserSnapshot> pipeOrFile(Path dir, Console console) throws Exception {
-        Path file = place.from().filter(name -> !Place.isUrl(name)).map(Path::of).orElse(null);
+        Path file =
+                place.from().filter(name -> !Place.isUrl(name)).map(Path::of).orElse(null);
         if (file == null || Files.isDirectory(file) || others.increments().replayed()) {
             return Optional.empty();
         }
         if (Pipes.isInput(file)) {
             SnapshotSource pipe = Pipes.source(file, console);
-            return Optional.of(UserSnapshot.ofFile(pipe.describe(), copy(UnpackedSource.of(pipe), dir), Expectations.NONE));
+            return Optional.of(
+                    UserSnapshot.ofFile(pipe.describe(), copy(UnpackedSource.of(pipe), dir), Expectations.NONE));
         }
         Path manifest = file.resolveSibling(file.getFileName() + ".manifest.json");
         Expectations recorded = Expectations.NONE;
@@ -237,7 +242,9 @@ public final class DrillCommand implements Subcommand {
         }
         boolean packed = Files.isRegularFile(file) && !UnpackedStream.isPlain(file);
         UserSnapshot snapshot = UserSnapshot.ofFile(
-                String.valueOf(file.getFileName()), packed ? copy(UnpackedSource.of(new FileSource(file)), dir) : file, recorded);
+                String.valueOf(file.getFileName()),
+                packed ? copy(UnpackedSource.of(new FileSource(file)), dir) : file,
+                recorded);
         try {
             others.increments().requireNone(file);
         } catch (CommandFailedException e) {
@@ -288,7 +295,8 @@ public final class DrillCommand implements Subcommand {
         }
         if (store.isPresent() && hasSource()) {
             throw ErrorReport.usage(
-                            "--store and " + (place.from().isPresent() ? "--from" : "--recovery-file") + " are mutually exclusive",
+                            "--store and " + (place.from().isPresent() ? "--from" : "--recovery-file")
+                                    + " are mutually exclusive",
                             "use --store to test with a temporary etcd, or --from to test an existing backup")
                     .asException();
         }

@@ -32,9 +32,7 @@ final class ProgressPrinter {
         var text = new StringBuilder(String.format(
                 Locale.ROOT, "%2d  %s  %-80s %9s%n", number, mark, step.claim(), HtmlReport.duration(step.took())));
         if (!step.facts().isEmpty()) {
-            text.append("          ")
-                    .append(Fact.describe(step.facts(), ", "))
-                    .append('\n');
+            text.append("          ").append(Fact.describe(step.facts(), ", ")).append('\n');
         }
         if (step.verdict() == DrillVerdict.FAILED) {
             step.message()

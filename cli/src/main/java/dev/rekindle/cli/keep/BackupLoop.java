@@ -185,9 +185,10 @@ final class BackupLoop {
                 .filter(entry -> !entry.signatureCheck().permits())
                 .toList();
         if (untrusted.size() > reportedUntrusted) {
-            console.note("warning: backups without a valid signature are neither counted nor deleted (" + untrusted.size()
-                    + ", such as " + untrusted.getFirst().key()
-                    + "); pass an earlier key with --verify-key, or delete them when they are no longer needed");
+            console.note(
+                    "warning: backups without a valid signature are neither counted nor deleted (" + untrusted.size()
+                            + ", such as " + untrusted.getFirst().key()
+                            + "); pass an earlier key with --verify-key, or delete them when they are no longer needed");
         }
         reportedUntrusted = untrusted.size();
     }

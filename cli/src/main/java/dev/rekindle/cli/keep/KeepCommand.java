@@ -78,7 +78,8 @@ public final class KeepCommand implements Subcommand {
     @Option(
             names = "--verify-key",
             paramLabel = "FILE",
-            description = "With --sign-key: also trust this public key, such as that of the previous signing key. Can be repeated.")
+            description =
+                    "With --sign-key: also trust this public key, such as that of the previous signing key. Can be repeated.")
     private List<Path> verifyKeys = List.of();
 
     @Option(

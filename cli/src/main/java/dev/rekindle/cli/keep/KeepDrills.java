@@ -116,7 +116,8 @@ final class KeepDrills implements AutoCloseable {
         if (wanted.isEmpty() || !Files.isDirectory(files.directory())) {
             return;
         }
-        try (var source = new Source(Place.of(task.url(), KeyFiles.trusting(task.verifier())).asDirectory(), console)) {
+        try (var source = new Source(
+                Place.of(task.url(), KeyFiles.trusting(task.verifier())).asDirectory(), console)) {
             if (source.repository().catalogue().entries().stream().noneMatch(CatalogueEntry::verified)) {
                 return;
             }
@@ -165,7 +166,10 @@ final class KeepDrills implements AutoCloseable {
         source.repository().knowing(NodeHistory.read(node));
         SelectedSnapshot selected = source.advising("rekindle drill").select(Selector.LATEST, Set.of());
         Chosen newest = selected.chosen().orElseThrow();
-        if (newest.manifest().encoding().flatMap(encoding -> encoding.encryption()).isPresent()) {
+        if (newest.manifest()
+                .encoding()
+                .flatMap(encoding -> encoding.encryption())
+                .isPresent()) {
             return KeptDrills.Run.failed(
                     start,
                     start,
@@ -204,16 +208,23 @@ final class KeepDrills implements AutoCloseable {
             boolean isSuspect = failure.isPresent() && markIfSuspect(source.store(), newest.backup());
             String reason = report.exitCode() == ExitCode.SNAPSHOT ? "CheckFailed" : "BootFailed";
             String message = failure.orElseGet(() -> "restored " + key
-                    + scenario.whyNoApiServer().map(why -> "; no API server was started: " + why).orElse(""));
-            ObjectKey page = StoredReports.store(source.store(), task.backupOptions().signer(), key, "keep", report);
+                    + scenario.whyNoApiServer()
+                            .map(why -> "; no API server was started: " + why)
+                            .orElse(""));
+            ObjectKey page =
+                    StoredReports.store(source.store(), task.backupOptions().signer(), key, "keep", report);
             return new KeptDrills.Run(
                     start,
                     clock.instant(),
                     failure.map(_ -> isSuspect ? "DigestMismatch" : reason),
-                    Stream.of(List.of(message), newest.warnings(), newest.newerChanges().stream().toList())
+                    Stream.of(
+                                    List.of(message),
+                                    newest.warnings(),
+                                    newest.newerChanges().stream().toList())
                             .flatMap(List::stream)
                             .collect(Collectors.joining("; ")),
-                    Optional.of(new KeptDrills.Backup(key.value(), newest.manifest().snapshot().revision(), newest.time())),
+                    Optional.of(new KeptDrills.Backup(
+                            key.value(), newest.manifest().snapshot().revision(), newest.time())),
                     report.steps(),
                     scenario.recoveryTime(),
                     Optional.of(page.value()));

@@ -85,10 +85,15 @@ record KeepRun(
     private void makeRoom(ObjectStore store, long bytes) throws CommandFailedException, IOException {
         FreeSpaceCheck space = task.freeSpace();
         if (!space.hasSpaceFor(bytes)) {
-            // This pass precedes the backup that would publish an undo, and must keep the last backup before that restore.
+            // This pass precedes the backup that would publish an undo, and must keep the last backup before that
+            // restore.
             for (HistoryRecord record : task.backupOptions().knownHistory(console)) {
                 if (record.kind() == HistoryRecord.Kind.UNDONE) {
-                    StoredHistory.publish(store, ObjectPrefix.ROOT, record, task.backupOptions().signer());
+                    StoredHistory.publish(
+                            store,
+                            ObjectPrefix.ROOT,
+                            record,
+                            task.backupOptions().signer());
                 }
             }
             log.retentionDone(pruneJob.run(store, catalogue(store), retention()));

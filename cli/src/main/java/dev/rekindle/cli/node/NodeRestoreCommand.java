@@ -33,7 +33,9 @@ import picocli.CommandLine.Option;
             "  rekindle node restore --latest --distribution talos --write-to restore-input"
         })
 final class NodeRestoreCommand implements Subcommand {
-    @Option(names = "--latest", description = "Restore the newest verified backup. Refused if etcd had lost its data by then.")
+    @Option(
+            names = "--latest",
+            description = "Restore the newest verified backup. Refused if etcd had lost its data by then.")
     private boolean latest;
 
     @Mixin
@@ -80,7 +82,8 @@ final class NodeRestoreCommand implements Subcommand {
     public void run(Console console) throws Exception {
         Optional<TypedPoint> point = at.point(console);
         Optional<TypedPoint> before = TypedPoint.parseTime("--before", at.before(), console)
-                .map(time -> new TypedPoint(at.before(), Optional.of(time.toString()), Optional.empty(), Optional.empty()));
+                .map(time ->
+                        new TypedPoint(at.before(), Optional.of(time.toString()), Optional.empty(), Optional.empty()));
         boolean selects = latest || before.isPresent() || point.isPresent();
         if (join.isPresent() && (selects || onlyThisNode)) {
             throw ErrorReport.usage(

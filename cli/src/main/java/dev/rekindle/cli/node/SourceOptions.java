@@ -45,7 +45,10 @@ final class SourceOptions {
     }
 
     NodeRequest request(
-            Optional<String> join, boolean onlyThisNode, Optional<String> replaced, Optional<TypedPoint> point,
+            Optional<String> join,
+            boolean onlyThisNode,
+            Optional<String> replaced,
+            Optional<TypedPoint> point,
             Optional<TypedPoint> before)
             throws CommandFailedException {
         if (name.filter(text -> !text.matches("[a-z0-9]([-a-z0-9.]*[a-z0-9])?")).isPresent()) {

@@ -147,11 +147,20 @@ public final class RestoreFlags {
     /** Builds a snapshot, restores it and prints the result. */
     public void buildAndRestore(Console console, Replay replay) throws Exception {
         OptionalLong bump = bump();
-        run(console, staging -> new ReplaySource(replay, staging, bump), Expectations.NONE, TrailerPolicy.REQUIRED, List.of());
+        run(
+                console,
+                staging -> new ReplaySource(replay, staging, bump),
+                Expectations.NONE,
+                TrailerPolicy.REQUIRED,
+                List.of());
     }
 
     private void run(
-            Console console, Function<Path, SnapshotSource> source, Expectations expectations, TrailerPolicy trailer, List<String> shown)
+            Console console,
+            Function<Path, SnapshotSource> source,
+            Expectations expectations,
+            TrailerPolicy trailer,
+            List<String> shown)
             throws Exception {
         var settings = new RestoreSettings(console.environment());
         MemberPlan member = member(settings);

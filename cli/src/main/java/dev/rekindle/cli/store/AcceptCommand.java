@@ -54,7 +54,8 @@ final class AcceptCommand implements Subcommand {
             CatalogueEntry backup = backup(source);
             String url = source.root().resolve(backup.key().value()).toString();
             Observation seen = backup.observation()
-                    .orElseThrow(() -> ErrorReport.usage(url + " was saved without a quorum", "name another backup").asException());
+                    .orElseThrow(() -> ErrorReport.usage(url + " was saved without a quorum", "name another backup")
+                            .asException());
             if (signKey.isEmpty() && backup.signature().isPresent()) {
                 throw ErrorReport.usage(
                                 url + " is signed, so a restore that checks signatures would ignore an unsigned record",
@@ -62,7 +63,10 @@ final class AcceptCommand implements Subcommand {
                         .asException();
             }
             StoredHistory.publish(
-                    source.store(), BackupKeys.directoryOf(backup.key()), HistoryRecord.accepted(seen), signer(source.place().keys()));
+                    source.store(),
+                    BackupKeys.directoryOf(backup.key()),
+                    HistoryRecord.accepted(seen),
+                    signer(source.place().keys()));
             console.result(new Accepted(url, seen));
         }
     }
@@ -71,7 +75,9 @@ final class AcceptCommand implements Subcommand {
         if (source.place().isDirectory()) {
             // The newest by the clock is the one that a restore doubts.
             Catalogue catalogue = source.repository().catalogue();
-            Optional<CatalogueEntry> newest = catalogue.entries().stream().filter(CatalogueEntry::verified).findFirst();
+            Optional<CatalogueEntry> newest = catalogue.entries().stream()
+                    .filter(CatalogueEntry::verified)
+                    .findFirst();
             if (newest.isPresent()) {
                 catalogue.requireChecked(newest.get().time(), Instant.MAX);
                 return newest.get();
@@ -96,7 +102,8 @@ final class AcceptCommand implements Subcommand {
     private record Accepted(String url, Observation seen) implements CommandOutput {
         @Override
         public void writeText(TextOutput out) throws IOException {
-            out.line("accepted: cluster " + seen.clusterId() + " from revision " + seen.firstRevision() + ", as in " + url);
+            out.line("accepted: cluster " + seen.clusterId() + " from revision " + seen.firstRevision() + ", as in "
+                    + url);
         }
 
         @Override

@@ -97,7 +97,8 @@ final class BackupCommand implements Subcommand {
         BackupResult result;
         try (ObjectStore store = Stores.openDirectory(url, console);
                 var progress = new SaveProgress(console, request.keys().object().name())) {
-            result = new BackupPipeline(store, signer, progress, clock).run(backupOptions.withHistory(request, console));
+            result =
+                    new BackupPipeline(store, signer, progress, clock).run(backupOptions.withHistory(request, console));
         } catch (SnapshotCorruptException e) {
             throw ErrorReports.ofSnapshot("the snapshot from etcd", e).asException();
         }

@@ -203,7 +203,8 @@ public final class BackupOptionsMixin {
         try {
             if (directory.isPresent()) {
                 LocalReceipt.read(directory.get())
-                        .filter(receipt -> records.stream().map(HistoryRecord::clusterId).noneMatch(receipt.clusterId()::equals))
+                        .filter(receipt ->
+                                records.stream().map(HistoryRecord::clusterId).noneMatch(receipt.clusterId()::equals))
                         .ifPresent(records::add);
             }
             if (found.isPresent() && dataDir.isPresent() && !Files.isSameFile(found.get(), dataDir.get())) {

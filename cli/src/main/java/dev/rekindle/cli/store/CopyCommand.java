@@ -1,54 +1,54 @@
 package dev.rekindle.cli.store;
 
-import java.util.stream.Stream;
-import java.time.Instant;
-import java.util.Set;
-import dev.rekindle.repository.catalogue.StoredHistory;
-import dev.rekindle.source.SelectedSnapshot;
-import dev.rekindle.repository.mirror.Mirror;
-import dev.rekindle.repository.select.Repository;
-import dev.rekindle.cli.terminal.PathConverter;
-import dev.rekindle.repository.log.ChangeLog;
-import dev.rekindle.repository.mirror.DirectoryMirror;
-import dev.rekindle.source.flags.PlaceFlags;
-import dev.rekindle.repository.select.RefusalException;
-import dev.rekindle.repository.catalogue.CatalogueEntry;
-import dev.rekindle.common.process.ExitCode;
-import dev.rekindle.objectstore.ObjectPrefix;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.cli.snapshot.ManifestPrinter;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.PathConverter;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.cli.terminal.TextOutput;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
+import dev.rekindle.repository.catalogue.StoredHistory;
 import dev.rekindle.repository.copy.BackupCopy;
 import dev.rekindle.repository.copy.CopyException;
 import dev.rekindle.repository.copy.CopyRequest;
 import dev.rekindle.repository.copy.CopyResult;
 import dev.rekindle.repository.copy.CopySignature;
+import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.LogCopy;
 import dev.rekindle.repository.manifest.ManifestSigner;
 import dev.rekindle.repository.manifest.ManifestVerifier;
+import dev.rekindle.repository.mirror.DirectoryMirror;
+import dev.rekindle.repository.mirror.Mirror;
+import dev.rekindle.repository.select.RefusalException;
+import dev.rekindle.repository.select.Repository;
+import dev.rekindle.repository.select.Selector;
+import dev.rekindle.source.Place;
+import dev.rekindle.source.SelectedSnapshot;
+import dev.rekindle.source.Source;
 import dev.rekindle.source.Stores;
+import dev.rekindle.source.TypedPoint;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import dev.rekindle.source.failure.ErrorReports;
-import dev.rekindle.repository.select.Selector;
-import dev.rekindle.source.Place;
-import dev.rekindle.source.Source;
-import dev.rekindle.source.TypedPoint;
+import dev.rekindle.source.flags.PlaceFlags;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,7 +83,12 @@ final class CopyCommand implements Subcommand {
             description = "The path or URL of a backup or a directory. Omit it if --from or --recovery-file names it.")
     private String first = "";
 
-    @Parameters(index = "1", arity = "0..1", hideParamSyntax = true, paramLabel = "TO", description = "A directory, or the object to write.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            hideParamSyntax = true,
+            paramLabel = "TO",
+            description = "A directory, or the object to write.")
     private Optional<String> second = Optional.empty();
 
     @Mixin
@@ -112,13 +117,17 @@ final class CopyCommand implements Subcommand {
 
     @Override
     public void run(Console console) throws Exception {
-        if (second.isEmpty() && from.from().isEmpty() && from.keys().recoveryFile().isEmpty()) {
-            throw ErrorReport.usage("copy needs FROM and TO", "name both, in this order").asException();
+        if (second.isEmpty()
+                && from.from().isEmpty()
+                && from.keys().recoveryFile().isEmpty()) {
+            throw ErrorReport.usage("copy needs FROM and TO", "name both, in this order")
+                    .asException();
         }
         Place place = from.place("FROM", second.map(_ -> first));
         CopySignature signature = signature(place.keys().verifier());
         StoreUrl target = target(second.orElse(first));
-        var selector = new Selector.Latest(TypedPoint.parseTime("--before", before, console).orElse(Instant.MAX));
+        var selector = new Selector.Latest(
+                TypedPoint.parseTime("--before", before, console).orElse(Instant.MAX));
         try (var source = new Source(place, console)) {
             if (place.isDirectory() && target.isDirectory()) {
                 mirror(source, selector, target, signature, console);
@@ -128,15 +137,15 @@ final class CopyCommand implements Subcommand {
         } catch (CopyException e) {
             if (e.reason() == CopyException.Reason.SIGNATURE && signature instanceof CopySignature.Refuse) {
                 throw ErrorReport.usage(
-                                place + " is signed, and the signature is not valid for a copy, which has a different object key",
+                                place
+                                        + " is signed, and the signature is not valid for a copy, which has a different object key",
                                 "check it with --verify-key and sign the copy with --sign-key, or pass"
                                         + " --drop-signature")
                         .asException();
             }
             throw e;
         } catch (SnapshotCorruptException e) {
-            throw ErrorReports.ofSnapshot(place.toString(), e)
-                    .asException();
+            throw ErrorReports.ofSnapshot(place.toString(), e).asException();
         }
     }
 
@@ -165,7 +174,10 @@ final class CopyCommand implements Subcommand {
             console.result(new Copied(
                     destination.location() + latest.name(),
                     Optional.ofNullable(result.copied().get(latest)),
-                    result.copied().keySet().stream().filter(key -> !key.equals(latest)).map(ObjectKey::name).toList(),
+                    result.copied().keySet().stream()
+                            .filter(key -> !key.equals(latest))
+                            .map(ObjectKey::name)
+                            .toList(),
                     result.log(),
                     result.warnings()));
             result.failed().keySet().forEach(key -> console.note("not copied: " + key));
@@ -173,11 +185,13 @@ final class CopyCommand implements Subcommand {
         } catch (RefusalException e) {
             throw source.refusal(e, selector).asException();
         } catch (DirectoryMirror.ForeignTargetException e) {
-            throw ErrorReport.of(ExitCode.TARGET, "TargetNotEmpty", String.valueOf(e.getMessage())).asException();
+            throw ErrorReport.of(ExitCode.TARGET, "TargetNotEmpty", String.valueOf(e.getMessage()))
+                    .asException();
         }
     }
 
-    private static void copyOne(Source source, Selector selector, StoreUrl target, CopySignature signature, Console console)
+    private static void copyOne(
+            Source source, Selector selector, StoreUrl target, CopySignature signature, Console console)
             throws IOException, CommandFailedException {
         SelectedSnapshot selected = source.select(selector, Set.of());
         CatalogueEntry backup = selected.chosen().orElseThrow().backup();
@@ -193,10 +207,16 @@ final class CopyCommand implements Subcommand {
                 requireBackupName(backup.key(), opened);
             }
             CopyResult result = new BackupCopy(
-                            source.store(), destination, bytes -> progress.update(bytes, OptionalLong.of(backup.size())))
+                            source.store(),
+                            destination,
+                            bytes -> progress.update(bytes, OptionalLong.of(backup.size())))
                     .run(CopyRequest.of(backup, BackupKeys.ofObject(opened.key()), signature, history.records()));
             console.result(new Copied(
-                    destination.location() + opened.key(), Optional.of(result), List.of(), Optional.empty(), selected.warnings()));
+                    destination.location() + opened.key(),
+                    Optional.of(result),
+                    List.of(),
+                    Optional.empty(),
+                    selected.warnings()));
         }
     }
 
@@ -227,7 +247,11 @@ final class CopyCommand implements Subcommand {
 
     /** @param backup empty if the target had it already */
     private record Copied(
-            String location, Optional<CopyResult> backup, List<String> others, Optional<LogCopy.Result> log, List<String> warnings)
+            String location,
+            Optional<CopyResult> backup,
+            List<String> others,
+            Optional<LogCopy.Result> log,
+            List<String> warnings)
             implements CommandOutput {
         @Override
         public void writeText(TextOutput out) throws IOException {
@@ -273,7 +297,8 @@ final class CopyCommand implements Subcommand {
             json.writeFieldName("otherBackups");
             json.writeArray(others.toArray(String[]::new), 0, others.size());
             Optional<String> withoutFiles = backup.map(CopyResult::manifest).flatMap(ManifestPrinter::withoutFiles);
-            ManifestPrinter.writeWarnings(Stream.concat(warnings.stream(), withoutFiles.stream()).toList(), json);
+            ManifestPrinter.writeWarnings(
+                    Stream.concat(warnings.stream(), withoutFiles.stream()).toList(), json);
             json.writeEndObject();
         }
 

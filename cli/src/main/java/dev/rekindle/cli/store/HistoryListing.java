@@ -62,7 +62,8 @@ record HistoryListing(List<Line> lines, List<String> ignored, Latest latest) {
                     !lines.isEmpty() && line.records().isEmpty(),
                     line.records()));
         }
-        return new HistoryListing(lines, source.repository().catalogue().history().ignored(), latest(source));
+        return new HistoryListing(
+                lines, source.repository().catalogue().history().ignored(), latest(source));
     }
 
     private static Latest latest(Source source) throws IOException, CommandFailedException {
@@ -70,18 +71,24 @@ record HistoryListing(List<Line> lines, List<String> ignored, Latest latest) {
             Chosen chosen = source.repository().resolve(Selector.LATEST, Set.of());
             return new Latest(
                     Optional.of(chosen.backup().key().value()),
-                    Stream.concat(chosen.warnings().stream(), chosen.newerChanges().stream()).toList(),
+                    Stream.concat(chosen.warnings().stream(), chosen.newerChanges().stream())
+                            .toList(),
                     Optional.empty());
         } catch (RefusalException | ObjectStoreException e) {
-            ErrorReport error =
-                    e instanceof RefusalException refusal ? source.refusal(refusal, Selector.LATEST) : ErrorReports.of(e);
+            ErrorReport error = e instanceof RefusalException refusal
+                    ? source.refusal(refusal, Selector.LATEST)
+                    : ErrorReports.of(e);
             return new Latest(
-                    Optional.empty(), List.of(), Optional.of(new Refusal(error.reason(), error.message(), error.next())));
+                    Optional.empty(),
+                    List.of(),
+                    Optional.of(new Refusal(error.reason(), error.message(), error.next())));
         }
     }
 
     void writeText(TextOutput out) throws IOException {
-        if (lines.size() < 2 && ignored.isEmpty() && lines.stream().allMatch(line -> line.records().isEmpty())) {
+        if (lines.size() < 2
+                && ignored.isEmpty()
+                && lines.stream().allMatch(line -> line.records().isEmpty())) {
             return;
         }
         var text = new ArrayList<>(List.of("", "history, oldest first:"));
@@ -94,7 +101,8 @@ record HistoryListing(List<Line> lines, List<String> ignored, Latest latest) {
         ignored.forEach(each -> text.add("  ignored " + each));
         latest.key().ifPresent(key -> text.add("--latest takes " + key));
         latest.warnings().forEach(warning -> text.add("  warning: " + warning));
-        latest.refusal().ifPresent(why -> text.addAll(List.of("--latest refuses: " + why.message(), "  next: " + why.next())));
+        latest.refusal()
+                .ifPresent(why -> text.addAll(List.of("--latest refuses: " + why.message(), "  next: " + why.next())));
         for (String line : text) {
             out.line(Printable.sanitize(line));
         }
@@ -102,7 +110,9 @@ record HistoryListing(List<Line> lines, List<String> ignored, Latest latest) {
 
     private static String describe(HistoryRecord record) {
         return switch (record.kind()) {
-            case RESTORED -> "restored at " + seconds(record.time()) + record.source().map(from -> " from " + from).orElse("");
+            case RESTORED ->
+                "restored at " + seconds(record.time())
+                        + record.source().map(from -> " from " + from).orElse("");
             case UNDONE -> "UNDONE at " + seconds(record.time());
             case ACCEPTED -> "accepted from revision " + record.revision();
         };

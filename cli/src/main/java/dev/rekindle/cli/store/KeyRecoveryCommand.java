@@ -40,10 +40,16 @@ final class KeyRecoveryCommand implements Subcommand {
     @Option(names = "--location", paramLabel = "URL", required = true, description = "The --to of the nodes' backups.")
     private String location = "";
 
-    @Option(names = "--decrypt-key", paramLabel = "FILE", description = "The private key of a --recipient. Can be repeated.")
+    @Option(
+            names = "--decrypt-key",
+            paramLabel = "FILE",
+            description = "The private key of a --recipient. Can be repeated.")
     private List<Path> decrypting = List.of();
 
-    @Option(names = "--verify-key", paramLabel = "FILE", description = "The public half of a --sign-key. Can be repeated.")
+    @Option(
+            names = "--verify-key",
+            paramLabel = "FILE",
+            description = "The public half of a --sign-key. Can be repeated.")
     private List<Path> verifying = List.of();
 
     @Override

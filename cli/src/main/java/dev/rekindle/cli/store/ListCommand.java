@@ -64,7 +64,8 @@ final class ListCommand implements Subcommand {
         console.result(listing);
     }
 
-    private record Listing(Catalogue catalogue, List<LogListing> logs, HistoryListing history) implements CommandOutput {
+    private record Listing(Catalogue catalogue, List<LogListing> logs, HistoryListing history)
+            implements CommandOutput {
         @Override
         public void writeText(TextOutput out) throws IOException {
             var table = new Table(

@@ -42,7 +42,8 @@ final class LocalReceipt {
             throw new IOException("no etcd runs on " + dataDir);
         }
         // A receipt is written once, at the end of its restore.
-        Instant time = Files.getLastModifiedTime(member.resolve(Receipt.FILE_NAME)).toInstant();
+        Instant time =
+                Files.getLastModifiedTime(member.resolve(Receipt.FILE_NAME)).toInstant();
         return DataDirectoryState.receipt(disk, member)
                 .map(receipt -> new HistoryRecord(
                         HistoryRecord.Kind.RESTORED,
@@ -50,8 +51,9 @@ final class LocalReceipt {
                         Long.toHexString(receipt.clusterId()),
                         receipt.origin().revision() + receipt.revisionBump().orElse(0),
                         false,
-                        Optional.of("the snapshot with SHA-256 " + receipt.origin().sha256() + " at revision "
-                                + receipt.origin().revision())));
+                        Optional.of(
+                                "the snapshot with SHA-256 " + receipt.origin().sha256() + " at revision "
+                                        + receipt.origin().revision())));
     }
 
     /** Finds the data directory of the process that listens on an endpoint. Linux shows it to root and to etcd's user. */
@@ -76,13 +78,16 @@ final class LocalReceipt {
                 .flatMap(process -> dataDirOf(Path.of("/proc", Long.toString(process.pid())), sockets).stream())
                 .toList();
         // One name or port may lead to several processes.
-        return found.size() > endpoints.size() ? Optional.empty() : found.stream().findFirst();
+        return found.size() > endpoints.size()
+                ? Optional.empty()
+                : found.stream().findFirst();
     }
 
     /** The kernel prints {@code ADDRESS:PORT} in hex, and the address in words of its own byte order. */
     private static boolean reaches(Endpoint endpoint, String listener) {
         int colon = listener.indexOf(':');
-        if (endpoint.socket().isPresent() || HexFormat.fromHexDigits(listener.substring(colon + 1)) != endpoint.port()) {
+        if (endpoint.socket().isPresent()
+                || HexFormat.fromHexDigits(listener.substring(colon + 1)) != endpoint.port()) {
             return false;
         }
         ByteBuffer bytes = ByteBuffer.allocate(colon / 2).order(ByteOrder.nativeOrder());

@@ -43,11 +43,16 @@ final class LogVerdict {
             }
             if (useless) {
                 boolean unknown = catalogue.entries().stream()
-                        .anyMatch(entry -> entry.checkFailure().isPresent() && entry.directory().equals(log.directory().value()));
+                        .anyMatch(entry -> entry.checkFailure().isPresent()
+                                && entry.directory().equals(log.directory().value()));
                 return new BackupVerdict(
                         key,
                         unknown ? Validity.UNREADABLE : Validity.INVALID,
-                        detail + window.gaps().stream().findFirst().map(gap -> "; " + gap.cause()).orElse(""));
+                        detail
+                                + window.gaps().stream()
+                                        .findFirst()
+                                        .map(gap -> "; " + gap.cause())
+                                        .orElse(""));
             }
             return deep && check.notDecoded() > 0
                     ? new BackupVerdict(key, Validity.NO_DECRYPTION_KEY, detail + "; chain verified, but not decrypted")

@@ -133,7 +133,13 @@ final class PruneCommand implements Subcommand {
             RetentionPlan plan = CopiedBackups.plan(
                     store,
                     logs.map(LogPrune::entries).orElse(catalogue.entries()),
-                    entries -> RetentionPlan.of(policy, entries, now, skew, passes, catalogue.history().records()));
+                    entries -> RetentionPlan.of(
+                            policy,
+                            entries,
+                            now,
+                            skew,
+                            passes,
+                            catalogue.history().records()));
             Optional<PruneReport> report = dryRun ? Optional.empty() : Optional.of(new Prune(store, _ -> {}).run(plan));
             if (!dryRun && candidatesFile.isPresent()) {
                 candidatesFile.get().write(plan.candidates());

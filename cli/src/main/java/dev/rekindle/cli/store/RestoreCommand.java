@@ -76,7 +76,8 @@ final class RestoreCommand implements Subcommand {
         try (var source = new Source(latest.isPresent() ? place.asDirectory() : place, console)) {
             if (selector instanceof Selector.At && source.place().isDirectory()) {
                 // Selects late, so that a repeated --restore-id succeeds after its time has left the window.
-                flags.buildAndRestore(console, file -> select(source, selector, console).build(file));
+                flags.buildAndRestore(
+                        console, file -> select(source, selector, console).build(file));
             } else {
                 flags.restore(console, select(source, selector, console));
             }

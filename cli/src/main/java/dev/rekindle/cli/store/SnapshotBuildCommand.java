@@ -70,7 +70,9 @@ public final class SnapshotBuildCommand implements Subcommand {
     @Override
     public void run(Console console) throws Exception {
         Path file = file();
-        Place place = from.place("PLACE before FILE", arguments.stream().limit(arguments.size() - 1L).findFirst());
+        Place place = from.place(
+                "PLACE before FILE",
+                arguments.stream().limit(arguments.size() - 1L).findFirst());
         Selector selector = at.selector(console);
         if (place.isDirectory() && selector.equals(Selector.LATEST)) {
             selector = new Selector.At(new RestorePoint.AtEnd());
@@ -108,7 +110,8 @@ public final class SnapshotBuildCommand implements Subcommand {
         try {
             return new PathConverter().convert(arguments.getLast());
         } catch (TypeConversionException e) {
-            throw ErrorReport.usage("FILE: " + e.getMessage(), "name the file to write last").asException();
+            throw ErrorReport.usage("FILE: " + e.getMessage(), "name the file to write last")
+                    .asException();
         }
     }
 

@@ -158,7 +158,13 @@ final class VerifyCommand implements Subcommand {
         Optional<CatalogueEntry> other = source.entry().filter(OtherToolsSnapshot::matches);
         return other.isPresent()
                 ? verifyWithoutManifest(source, other.get(), console)
-                : verify(source, source.select(Selector.LATEST, Set.of()).chosen().orElseThrow().backup(), console);
+                : verify(
+                        source,
+                        source.select(Selector.LATEST, Set.of())
+                                .chosen()
+                                .orElseThrow()
+                                .backup(),
+                        console);
     }
 
     private List<BackupVerdict> verifyDirectory(Source source, Console console) throws Exception {
@@ -168,7 +174,8 @@ final class VerifyCommand implements Subcommand {
         for (CatalogueEntry entry : catalogue.entries()) {
             try {
                 if (entry.checkFailure().isPresent()) {
-                    verdicts.add(BackupVerdict.unreadable(entry.key().value(), entry.checkFailure().get()));
+                    verdicts.add(BackupVerdict.unreadable(
+                            entry.key().value(), entry.checkFailure().get()));
                 } else if (OtherToolsSnapshot.matches(entry)) {
                     verdicts.add(verifyWithoutManifest(source, entry, console));
                 } else if (!entry.state().isUnrelated()) {
@@ -198,7 +205,8 @@ final class VerifyCommand implements Subcommand {
                 : new BackupVerdict(entry.key().value(), Validity.NOT_READ, entry.explanation());
     }
 
-    private BackupVerdict verify(Source source, CatalogueEntry entry, Console console) throws IOException, CommandFailedException {
+    private BackupVerdict verify(Source source, CatalogueEntry entry, Console console)
+            throws IOException, CommandFailedException {
         String key = entry.key().value();
         if (!(entry.restorable() && entry.state() instanceof BackupState.Complete(Manifest manifest))) {
             boolean untrusted = entry.state() instanceof BackupState.Complete;

@@ -1,6 +1,5 @@
 package dev.rekindle.cli.drill;
 
-import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -19,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -51,14 +51,21 @@ class DrillSourceIT {
             recorder.awaitMark(Instant.now());
         }
 
-        JsonNode point = drill("--from", backups, "--at-revision", revision, "--expect-value=/a=wanted").orFail().json();
+        JsonNode point = drill("--from", backups, "--at-revision", revision, "--expect-value=/a=wanted")
+                .orFail()
+                .json();
         drill("--from", backups, "--at=end", "--expect-value=/a=last").orFail();
         Path junit = temp.resolve("drill.xml");
-        JsonNode full = drill("--from", backups, "--expect-value=/a=old", "--report", temp, "--junit", junit).orFail().json();
+        JsonNode full = drill("--from", backups, "--expect-value=/a=old", "--report", temp, "--junit", junit)
+                .orFail()
+                .json();
         CommandLineRun early = drill("--from", backups, "--before=2020-01-01T00:00:00Z");
 
         assertThat(point.at("/identity/revision").asLong()).isEqualTo(revision);
-        assertThat(List.of(full.at("/warnings/0").asText(), Files.readString(junit), Files.readString(temp.resolve("report.html"))))
+        assertThat(List.of(
+                        full.at("/warnings/0").asText(),
+                        Files.readString(junit),
+                        Files.readString(temp.resolve("report.html"))))
                 .allMatch(text -> text.contains("newer changes"));
         assertThat(early.json().at("/steps/0/message").asText()).contains("no verified backup from before");
         assertThat(drill("--at=end").exit()).isEqualTo(40);
@@ -68,14 +75,33 @@ class DrillSourceIT {
     void readsRecoveryFileAndDeletesCopyOfKilledDrill(@EtcdBinary EtcdProcess etcd) throws IOException {
         etcd.api().put("/a", "v");
         for (String name : List.of("a", "b")) {
-            CommandLineRun.of("key", "generate", "--private", temp.resolve(name), "--public", temp.resolve(name + ".pub")).orFail();
+            CommandLineRun.of(
+                            "key", "generate", "--private", temp.resolve(name), "--public", temp.resolve(name + ".pub"))
+                    .orFail();
         }
         Path verifyKey = temp.resolve("signing.pub");
-        CommandLineRun.of("key", "generate", "--signing", "--private", temp.resolve("signing"), "--public", verifyKey).orFail();
-        backUp(etcd, "sealed", "--recipient", temp.resolve("a.pub"), "--recipient", temp.resolve("b.pub"), "--sign-key", temp.resolve("signing"));
+        CommandLineRun.of("key", "generate", "--signing", "--private", temp.resolve("signing"), "--public", verifyKey)
+                .orFail();
+        backUp(
+                etcd,
+                "sealed",
+                "--recipient",
+                temp.resolve("a.pub"),
+                "--recipient",
+                temp.resolve("b.pub"),
+                "--sign-key",
+                temp.resolve("signing"));
         Path recovery = temp.resolve("prod.recovery");
-        CommandLineRun.of("key", "recovery", recovery, "--location", backups.toUri(), "--decrypt-key", temp.resolve("a"),
-                        "--verify-key", verifyKey)
+        CommandLineRun.of(
+                        "key",
+                        "recovery",
+                        recovery,
+                        "--location",
+                        backups.toUri(),
+                        "--decrypt-key",
+                        temp.resolve("a"),
+                        "--verify-key",
+                        verifyKey)
                 .orFail();
         BuildDirectory killed = BuildDirectory.create(temp);
         Files.writeString(killed.path().resolve("copy.db"), "a Secret");
@@ -89,7 +115,8 @@ class DrillSourceIT {
     @Test
     void drillsFilesWithAndWithoutManifest(@EtcdBinary EtcdProcess etcd) throws IOException {
         etcd.api().put("/a", "v");
-        CommandLineRun.of("snapshot", "save", "--endpoints", etcd.clientUrl(), temp.resolve("saved.db")).orFail();
+        CommandLineRun.of("snapshot", "save", "--endpoints", etcd.clientUrl(), temp.resolve("saved.db"))
+                .orFail();
         Path renamed = Files.move(temp.resolve("saved.db"), temp.resolve("renamed.db"));
         Path packed = temp.resolve("packed.gz");
         try (var out = new GZIPOutputStream(Files.newOutputStream(packed))) {
@@ -106,7 +133,10 @@ class DrillSourceIT {
     void writesReportsForMissingAndRefusedFiles(@EtcdBinary EtcdProcess etcd) throws IOException {
         etcd.api().put("/a", "v");
         backUp(etcd, "cut");
-        Path cut = backups.resolve(CommandLineRun.inJson("list", backups).json().at("/history/latest/key").asText());
+        Path cut = backups.resolve(CommandLineRun.inJson("list", backups)
+                .json()
+                .at("/history/latest/key")
+                .asText());
         Files.write(cut, Arrays.copyOf(Files.readAllBytes(cut), 10_000));
 
         assertReportsFailure(temp.resolve("missing.db"), 10);
@@ -132,19 +162,31 @@ class DrillSourceIT {
 
         CommandLineRun run = drill("--from", full).orFail();
 
-        assertThat(List.of(run.err(), run.json().at("/warnings/0").asText())).allMatch(text -> text.contains("--replay-increments"));
+        assertThat(List.of(run.err(), run.json().at("/warnings/0").asText()))
+                .allMatch(text -> text.contains("--replay-increments"));
         assertThat(drill("--from", full.toUri(), "--without-manifest").exit()).isEqualTo(30);
     }
 
     private CommandLineRun backUp(EtcdProcess etcd, String name, Object... options) {
-        return run(List.of("backup", "--endpoints", etcd.clientUrl(), "--to", backups.toUri(), "--name", name), options).orFail();
+        return run(List.of("backup", "--endpoints", etcd.clientUrl(), "--to", backups.toUri(), "--name", name), options)
+                .orFail();
     }
 
     private CommandLineRun drill(Object... options) {
-        return run(List.of("drill", "-o", "json", "--dir", temp, "--etcd", EtcdVersion.V3_6.binaries().directory()), options);
+        return run(
+                List.of(
+                        "drill",
+                        "-o",
+                        "json",
+                        "--dir",
+                        temp,
+                        "--etcd",
+                        EtcdVersion.V3_6.binaries().directory()),
+                options);
     }
 
     private static CommandLineRun run(List<Object> command, Object... options) {
-        return CommandLineRun.of(Stream.concat(command.stream(), Stream.of(options)).toArray());
+        return CommandLineRun.of(
+                Stream.concat(command.stream(), Stream.of(options)).toArray());
     }
 }

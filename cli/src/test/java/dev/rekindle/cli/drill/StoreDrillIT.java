@@ -212,9 +212,9 @@ class StoreDrillIT {
         assertThat(drill("--store", "backups").err()).contains("expected a store URL");
         assertThat(drill("--decrypt-key", "k").err()).contains("only apply to a backup in a store");
         Path verifyKey = temp.resolve("signing.pub");
-        CommandLineRun.of("key", "generate", "--signing", "--private", temp.resolve("signing"), "--public", verifyKey).orFail();
-        CommandLineRun unsigned =
-                drill("--from", Files.createFile(temp.resolve("b.db")), "--verify-key", verifyKey);
+        CommandLineRun.of("key", "generate", "--signing", "--private", temp.resolve("signing"), "--public", verifyKey)
+                .orFail();
+        CommandLineRun unsigned = drill("--from", Files.createFile(temp.resolve("b.db")), "--verify-key", verifyKey);
         assertThat(unsigned.exit()).isEqualTo(40);
         assertThat(unsigned.err()).contains("no signature");
     }

@@ -98,7 +98,14 @@ class BackupLoopIT {
         backUp(etcd, start.minus(Duration.ofMinutes(1)));
         List<String> unsigned = names();
         for (String key : List.of("old", "new")) {
-            CommandLineRun.of("key", "generate", "--signing", "--private", keys.resolve(key), "--public", keys.resolve(key + ".pub"))
+            CommandLineRun.of(
+                            "key",
+                            "generate",
+                            "--signing",
+                            "--private",
+                            keys.resolve(key),
+                            "--public",
+                            keys.resolve(key + ".pub"))
                     .orFail();
         }
         flags.add("--sign-key=" + keys.resolve("old"));
@@ -185,7 +192,10 @@ class BackupLoopIT {
 
     private BackupOptionsMixin backupOptions() {
         var backupOptions = new BackupOptionsMixin();
-        CommandLine.populateCommand(backupOptions, Stream.concat(Stream.of("--to=" + directory.toUri()), flags.stream()).toArray(String[]::new));
+        CommandLine.populateCommand(
+                backupOptions,
+                Stream.concat(Stream.of("--to=" + directory.toUri()), flags.stream())
+                        .toArray(String[]::new));
         return backupOptions;
     }
 

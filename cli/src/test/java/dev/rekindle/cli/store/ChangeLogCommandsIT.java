@@ -1,8 +1,5 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.repository.BackupKeys;
-import dev.rekindle.repository.catalogue.StoredHistory;
-import dev.rekindle.repository.history.HistoryRecord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,11 +10,15 @@ import dev.rekindle.drill.DrillRecorder;
 import dev.rekindle.etcd.ConnectionOptions;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.StoredHistory;
 import dev.rekindle.repository.encoding.Compression;
 import dev.rekindle.repository.encoding.ObjectEncoding;
 import dev.rekindle.repository.encoding.RecipientKey;
 import dev.rekindle.repository.encoding.Recipients;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.manifest.ManifestSigner;
 import dev.rekindle.source.BuildDirectory;
@@ -27,7 +28,6 @@ import dev.rekindle.testing.EtcdKeyValue;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
-import dev.rekindle.objectstore.file.FileStore;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -263,8 +263,11 @@ class ChangeLogCommandsIT {
 
         assertThat(older.path("revision").asLong()).isEqualTo(2);
         assertThat(older.path("warnings").toString()).contains("has newer changes");
-        CommandLineRun.of("restore", "--from", built, "--data-dir", directory.resolve("older")).orFail();
-        assertThat(json("restore", "--recovery-file", file, "--data-dir", data()).path("warnings").toString())
+        CommandLineRun.of("restore", "--from", built, "--data-dir", directory.resolve("older"))
+                .orFail();
+        assertThat(json("restore", "--recovery-file", file, "--data-dir", data())
+                        .path("warnings")
+                        .toString())
                 .contains("has newer changes");
     }
 
@@ -287,7 +290,9 @@ class ChangeLogCommandsIT {
         assertThat(built.at("/replay/base").asText()).startsWith("first-");
         assertThat(built.path("warnings").toString()).contains("second-");
         damage("first-*.enc");
-        assertThat(run("snapshot", "build", directory, directory.resolve("none")).exit()).isEqualTo(20);
+        assertThat(run("snapshot", "build", directory, directory.resolve("none"))
+                        .exit())
+                .isEqualTo(20);
         assertThat(run("verify", "--deep", directory).out()).contains("nothing restorable", "0 of 3 sound");
     }
 
@@ -346,7 +351,8 @@ class ChangeLogCommandsIT {
         Path file = directory.resolve("recovery");
         run("key", "recovery", file, "--location", url).orFail();
 
-        JsonNode copy = CommandLineRun.inJson("copy", near, "--recovery-file", file, "--before", second, "--drop-signature")
+        JsonNode copy = CommandLineRun.inJson(
+                        "copy", near, "--recovery-file", file, "--before", second, "--drop-signature")
                 .orFail()
                 .json();
         assertThat(copy.path("object").asText()).contains("first-");
@@ -355,7 +361,9 @@ class ChangeLogCommandsIT {
         try (var store = FileStore.open(near)) {
             StoredHistory.publish(store, ObjectPrefix.ROOT, HistoryRecord.undone(second, "aa"), Optional.empty());
         }
-        CommandLineRun.of("copy", "--from", Path.of(URI.create(copy.path("object").asText())), far).orFail();
+        CommandLineRun.of(
+                        "copy", "--from", Path.of(URI.create(copy.path("object").asText())), far)
+                .orFail();
         assertThat(far).isDirectoryRecursivelyContaining("glob:**.record");
     }
 
@@ -481,7 +489,8 @@ class ChangeLogCommandsIT {
             for (HistoryRecord record : List.of(
                     HistoryRecord.undone(longAgo, "abc"),
                     new HistoryRecord(HistoryRecord.Kind.RESTORED, longAgo, cluster, 1, true, Optional.of("old.db")))) {
-                StoredHistory.publish(objects, ObjectPrefix.ROOT, record, Optional.of(ManifestSigner.of(key("sign.key"))));
+                StoredHistory.publish(
+                        objects, ObjectPrefix.ROOT, record, Optional.of(ManifestSigner.of(key("sign.key"))));
             }
         }
         List<Path> records = age(BackupKeys.historyOf(ObjectPrefix.ROOT).value());
@@ -489,7 +498,16 @@ class ChangeLogCommandsIT {
 
         assertThat(runEarlier(jars, "list", store, trust)).contains("2 backups");
         runEarlier(jars, "verify", "--deep", store, trust, decrypt);
-        assertThat(runEarlier(jars, "restore", "--latest", store, "--at=end", trust, decrypt, "--data-dir", shared.resolve("earlier")))
+        assertThat(runEarlier(
+                        jars,
+                        "restore",
+                        "--latest",
+                        store,
+                        "--at=end",
+                        trust,
+                        decrypt,
+                        "--data-dir",
+                        shared.resolve("earlier")))
                 .containsPattern("revision:? +" + (deletion + 1) + "\\b");
         runEarlier(jars, "copy", store, copied.toUri(), trust, sign);
         // The first pass deletes the log, which pins the older backup.
@@ -499,10 +517,13 @@ class ChangeLogCommandsIT {
         assertThat(directory).isDirectoryNotContaining("glob:**/first-*");
         assertThat(records).hasSize(3).allMatch(Files::exists);
         JsonNode history = json("list", store).path("history");
-        assertThat(history.path("ignored")).as("records with a wrong digest or signature").isEmpty();
+        assertThat(history.path("ignored"))
+                .as("records with a wrong digest or signature")
+                .isEmpty();
         assertThat(history.findValuesAsText("kind")).contains("RESTORED", "ACCEPTED");
         run("verify", "--deep", store).orFail();
-        assertThat(json("snapshot", "build", copied, data()).path("revision").asLong()).isEqualTo(deletion + 1);
+        assertThat(json("snapshot", "build", copied, data()).path("revision").asLong())
+                .isEqualTo(deletion + 1);
     }
 
     private static String buildEarlier(String commit) {

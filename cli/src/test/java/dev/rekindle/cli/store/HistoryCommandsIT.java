@@ -49,7 +49,9 @@ class HistoryCommandsIT {
             backUp(etcd, url, "after", sign);
         }
 
-        JsonNode error = CommandLineRun.inJson("restore", "--from", url, "--data-dir", directory.resolve("data")).json().path("error");
+        JsonNode error = CommandLineRun.inJson("restore", "--from", url, "--data-dir", directory.resolve("data"))
+                .json()
+                .path("error");
 
         assertThat(error.path("reason").asText()).isEqualTo("BackupAmbiguous");
         assertThat(keysOfEachChoice(error)).containsExactly(List.of("a", "b", "c", "d"), List.of("new"));
@@ -57,13 +59,15 @@ class HistoryCommandsIT {
         assertThat(decisions(url)).containsExactly("keep", "keep");
         String backup = error.path("next").asText().replaceFirst(".*rekindle accept '(.*)' --sign-key FILE", "$1");
         assertThat(CommandLineRun.of("accept", backup).err()).contains("is signed", "--sign-key");
-        assertThat(CommandLineRun.of("accept", url, trust, signingKey("other")).exit()).isEqualTo(40);
+        assertThat(CommandLineRun.of("accept", url, trust, signingKey("other")).exit())
+                .isEqualTo(40);
 
         CommandLineRun.of("accept", backup, sign).orFail();
         CommandLineRun.of("accept", url, trust, sign).orFail();
 
         assertThat(ChosenSnapshot.of("--from", url, trust).keys()).containsExactly("new");
-        JsonNode history = CommandLineRun.inJson("list", url, trust).orFail().json().path("history");
+        JsonNode history =
+                CommandLineRun.inJson("list", url, trust).orFail().json().path("history");
         assertThat(history.findValuesAsText("kind")).containsExactly("ACCEPTED");
         assertThat(history.path("ignored")).isEmpty();
         assertThat(history.at("/latest/key").asText()).startsWith("after-");
@@ -83,7 +87,8 @@ class HistoryCommandsIT {
             first.awaitMark(time.plusSeconds(1));
         }
 
-        CommandLineRun refused = CommandLineRun.inJson("snapshot", "build", url, directory.resolve("built.db"), "--at", time);
+        CommandLineRun refused =
+                CommandLineRun.inJson("snapshot", "build", url, directory.resolve("built.db"), "--at", time);
 
         assertThat(refused.exit()).isEqualTo(40);
         assertThat(keysOfEachChoice(refused.json().path("error")))
@@ -105,9 +110,11 @@ class HistoryCommandsIT {
 
     private static List<List<String>> keysOfEachChoice(JsonNode error) throws Exception {
         var keys = new ArrayList<List<String>>();
-        Matcher choice = Pattern.compile("(--from .*?) \\(revision").matcher(error.path("next").asText().replace("'", ""));
+        Matcher choice = Pattern.compile("(--from .*?) \\(revision")
+                .matcher(error.path("next").asText().replace("'", ""));
         while (choice.find()) {
-            keys.add(ChosenSnapshot.of((Object[]) choice.group(1).split(" ", -1)).keys());
+            keys.add(
+                    ChosenSnapshot.of((Object[]) choice.group(1).split(" ", -1)).keys());
         }
         return keys;
     }
@@ -121,11 +128,14 @@ class HistoryCommandsIT {
 
     private String signingKey(String name) {
         Path key = directory.resolve(name + ".key");
-        CommandLineRun.of("key", "generate", "--signing", "--private", key, "--public", directory.resolve(name + ".pub")).orFail();
+        CommandLineRun.of(
+                        "key", "generate", "--signing", "--private", key, "--public", directory.resolve(name + ".pub"))
+                .orFail();
         return "--sign-key=" + key;
     }
 
     private static CommandLineRun backUp(EtcdProcess etcd, String url, String name, String option) {
-        return CommandLineRun.of("backup", "--endpoints", etcd.clientUrl(), "--to", url, "--name", name, option).orFail();
+        return CommandLineRun.of("backup", "--endpoints", etcd.clientUrl(), "--to", url, "--name", name, option)
+                .orFail();
     }
 }

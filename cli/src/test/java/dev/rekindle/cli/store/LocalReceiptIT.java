@@ -33,8 +33,17 @@ class LocalReceiptIT {
             try (EtcdProcess old = EtcdProcess.of(EtcdVersion.V3_6).plan(member).start()) {
                 old.api().put("k", "1");
                 backUp(old, "--name=first");
-                CommandLineRun.of("restore", "--latest", directory.resolve("backups").toUri(), "--data-dir", data, "--name=m",
-                                "--initial-cluster", member.initialCluster(), "--initial-advertise-peer-urls", member.peerUrl())
+                CommandLineRun.of(
+                                "restore",
+                                "--latest",
+                                directory.resolve("backups").toUri(),
+                                "--data-dir",
+                                data,
+                                "--name=m",
+                                "--initial-cluster",
+                                member.initialCluster(),
+                                "--initial-advertise-peer-urls",
+                                member.peerUrl())
                         .orFail();
                 old.api().put("k", "2");
 
@@ -42,23 +51,52 @@ class LocalReceiptIT {
                 assertThat(repository(store).catalogue().history().records()).isEmpty();
                 assertThatThrownBy(() -> LocalReceipt.read(data)).hasMessageContaining("no etcd runs");
             }
-            CommandLineRun.of("restore", "--from", directory.resolve("backups/" + repository(store).catalogue().entries().getLast().key()).toUri(),
-                            "--data-dir", data, "--existing-data=archive", "--restore-id=second", "--name=m",
-                            "--initial-cluster", member.initialCluster(), "--initial-advertise-peer-urls", member.peerUrl())
+            CommandLineRun.of(
+                            "restore",
+                            "--from",
+                            directory
+                                    .resolve("backups/"
+                                            + repository(store)
+                                                    .catalogue()
+                                                    .entries()
+                                                    .getLast()
+                                                    .key())
+                                    .toUri(),
+                            "--data-dir",
+                            data,
+                            "--existing-data=archive",
+                            "--restore-id=second",
+                            "--name=m",
+                            "--initial-cluster",
+                            member.initialCluster(),
+                            "--initial-advertise-peer-urls",
+                            member.peerUrl())
                     .orFail();
-            try (EtcdProcess restored = EtcdProcess.of(EtcdVersion.V3_6).plan(member).dataDir(data).start()) {
+            try (EtcdProcess restored =
+                    EtcdProcess.of(EtcdVersion.V3_6).plan(member).dataDir(data).start()) {
                 backUp(restored, "--name=restored");
                 backUp(restored, "--name=again");
 
                 assertThat(repository(store).catalogue().history().byKey().values())
                         .containsExactly(LocalReceipt.read(data).orElseThrow());
-                assertThat(repository(store).resolve(Selector.LATEST, Set.of()).backup().key().name()).startsWith("again-");
+                assertThat(repository(store)
+                                .resolve(Selector.LATEST, Set.of())
+                                .backup()
+                                .key()
+                                .name())
+                        .startsWith("again-");
             }
         }
     }
 
     private CommandLineRun backUp(EtcdProcess etcd, String flag) {
-        return CommandLineRun.of("backup", "--endpoints", etcd.clientUrl(), "--to", directory.resolve("backups").toUri(), flag)
+        return CommandLineRun.of(
+                        "backup",
+                        "--endpoints",
+                        etcd.clientUrl(),
+                        "--to",
+                        directory.resolve("backups").toUri(),
+                        flag)
                 .orFail();
     }
 

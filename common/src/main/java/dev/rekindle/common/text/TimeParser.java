@@ -39,8 +39,8 @@ public final class TimeParser {
     /** Seconds since 1970, or their thousandths, millionths or billionths. A shorter number is more likely a revision. */
     private static final Pattern EPOCH = Pattern.compile("@?(\\d{10})(?:[.,](\\d{1,9})|((?:\\d{3}){0,3}))$");
 
-    private static final List<String> DATES = List.of(
-            "uuuu-M-d", "uuuu/M/d", "M-d", "MMM d[ uuuu]", "MMMM d[ uuuu]", "d MMM[ uuuu]", "d MMMM[ uuuu]");
+    private static final List<String> DATES =
+            List.of("uuuu-M-d", "uuuu/M/d", "M-d", "MMM d[ uuuu]", "MMMM d[ uuuu]", "d MMM[ uuuu]", "d MMMM[ uuuu]");
     /** Abbreviations that are no zone IDs, unlike UTC, GMT, WET, CET and EET. Some have several meanings. */
     private static final String ABBREVIATIONS = """
             WEST+01 CEST+02 EEST+03 MSK+03 WAT+01 CAT+02 SAST+02 EAT+03 IDT+03 PKT+05 WIB+07 HKT+08 SGT+08 JST+09 KST+09
@@ -75,7 +75,9 @@ public final class TimeParser {
         }
         Matcher epoch = EPOCH.matcher(text);
         if (epoch.matches()) {
-            long nanos = new BigDecimal(epoch.replaceFirst("0.$2$3")).movePointRight(9).longValue();
+            long nanos = new BigDecimal(epoch.replaceFirst("0.$2$3"))
+                    .movePointRight(9)
+                    .longValue();
             return Instant.ofEpochSecond(Long.parseLong(epoch.replaceFirst("$1")), nanos);
         }
         // The plugin ends a name with a random suffix.

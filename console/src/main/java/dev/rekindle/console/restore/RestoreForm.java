@@ -93,7 +93,8 @@ public record RestoreForm(
 
     /** Unless the user has picked a backup, the controller chooses: the newest may be of an emptied etcd. */
     public String source() {
-        return form.optionalField("source").orElse(backups.isEmpty() || form.optionalField("backup").isEmpty() ? "time" : "backup");
+        return form.optionalField("source")
+                .orElse(backups.isEmpty() || form.optionalField("backup").isEmpty() ? "time" : "backup");
     }
 
     public String target() {

@@ -217,7 +217,10 @@ final class BackupTask extends AttemptTask {
                     KnownRestores.accepted(services.transitions(backup).completed(verified, progress.timings()));
             if (accepted.isPresent()) {
                 StoredHistory.publish(
-                        destination.store(), BackupKeys.directoryOf(keys.object()), accepted.get(), destination.signer());
+                        destination.store(),
+                        BackupKeys.directoryOf(keys.object()),
+                        accepted.get(),
+                        destination.signer());
             }
             return verified;
         }

@@ -1,8 +1,5 @@
 package dev.rekindle.controller.backup;
 
-import java.util.LinkedHashSet;
-import dev.rekindle.repository.mirror.Mirror;
-import java.util.List;
 import dev.rekindle.api.Progress;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.BackupPhase;
@@ -24,10 +21,13 @@ import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.copy.BackupCopy;
 import dev.rekindle.repository.copy.CopyRequest;
 import dev.rekindle.repository.copy.CopySignature;
+import dev.rekindle.repository.mirror.Mirror;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -153,7 +153,8 @@ final class CopyTask extends AttemptTask {
             // The status pins the manifest's version, so it can be signed even without a signature to check.
             var signature = CopySignature.of(from.verifier(), to.signer());
             var history = new LinkedHashSet<>(
-                    Mirror.trustedHistory(from.store(), BackupKeys.directoryOf(keys.object()), signature).records());
+                    Mirror.trustedHistory(from.store(), BackupKeys.directoryOf(keys.object()), signature)
+                            .records());
             history.addAll(services.history(backup));
             var request = new CopyRequest(
                     keys,

@@ -66,11 +66,7 @@ public record WorkerJob(String role, ObjectMeta subject, int attempt, Install in
     }
 
     private Map<String, String> labels() {
-        return Map.of(
-                "app.kubernetes.io/name",
-                APP,
-                "rekindle.dev/" + role + "-uid",
-                subject.getUid());
+        return Map.of("app.kubernetes.io/name", APP, "rekindle.dev/" + role + "-uid", subject.getUid());
     }
 
     /**
@@ -85,10 +81,7 @@ public record WorkerJob(String role, ObjectMeta subject, int attempt, Install in
                 .withNamespace(install.namespace())
                 .withLabels(labels())
                 .addToLabels(NAMESPACE_LABEL, subject.getNamespace())
-                .addToAnnotations(
-                        "rekindle.dev/" + role,
-                        subject.getNamespace() + "/"
-                                + subject.getName())
+                .addToAnnotations("rekindle.dev/" + role, subject.getNamespace() + "/" + subject.getName())
                 .endMetadata()
                 .withNewSpec()
                 .withBackoffLimit(0)
@@ -172,8 +165,7 @@ public record WorkerJob(String role, ObjectMeta subject, int attempt, Install in
                                 .v1()
                                 .jobs()
                                 .inNamespace(install.namespace())
-                                .withLabel(
-                                        NAMESPACE_LABEL, subject.getNamespace()))
+                                .withLabel(NAMESPACE_LABEL, subject.getNamespace()))
                         .filter(job -> !hasCondition(job, "Complete") && !hasCondition(job, "Failed"))
                         .count()
                 < MAX_PER_NAMESPACE;

@@ -1,11 +1,5 @@
 package dev.rekindle.controller.continuous;
 
-import dev.rekindle.repository.log.StoredSegment;
-import java.util.concurrent.ConcurrentSkipListMap;
-import dev.rekindle.repository.mirror.Mirror;
-import dev.rekindle.repository.copy.CopySignature;
-import java.util.NavigableMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schema.DurationText;
@@ -14,18 +8,24 @@ import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.repository.copy.CopySignature;
 import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.LogCopy;
 import dev.rekindle.repository.log.LogIndex;
 import dev.rekindle.repository.log.RestoreWindow;
 import dev.rekindle.repository.log.SegmentId;
+import dev.rekindle.repository.log.StoredSegment;
+import dev.rekindle.repository.mirror.Mirror;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -165,7 +165,10 @@ final class LogUpkeep implements AutoCloseable {
         }
 
         boolean awaits(SegmentId segment) {
-            return needsDigests && copied.last().filter(last -> last.compareTo(segment) >= 0).isEmpty();
+            return needsDigests
+                    && copied.last()
+                            .filter(last -> last.compareTo(segment) >= 0)
+                            .isEmpty();
         }
 
         private void run(EtcdBackupSchedule schedule, Instant now) {
@@ -219,7 +222,10 @@ final class LogUpkeep implements AutoCloseable {
                         log,
                         directory.log(to),
                         CopySignature.of(from.open.verifier(), to.signer()),
-                        file -> file.stored().sha256().equals(written.get(file.stored().header().id()))
+                        file -> file.stored()
+                                        .sha256()
+                                        .equals(written.get(
+                                                file.stored().header().id()))
                                 || from.open.signer().filter(file::isSignedBy).isPresent(),
                         to.encoding().recipients().isPresent());
                 copied = held.isPresent()
@@ -233,7 +239,8 @@ final class LogUpkeep implements AutoCloseable {
                     gap = Optional.of(newest);
                     needsBase.set(true);
                 }
-                throw new ProblemException(untrusted ? Reason.SIGNATURE_INVALID : Reason.SNAPSHOT_CORRUPT, newest.message());
+                throw new ProblemException(
+                        untrusted ? Reason.SIGNATURE_INVALID : Reason.SNAPSHOT_CORRUPT, newest.message());
             }
         }
     }

@@ -1,6 +1,5 @@
 package dev.rekindle.controller.continuous;
 
-import dev.rekindle.repository.log.StoredSegment;
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.BackupSource;
@@ -18,6 +17,7 @@ import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import dev.rekindle.controller.status.StatusText;
 import dev.rekindle.repository.log.RestoreWindow;
+import dev.rekindle.repository.log.StoredSegment;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Duration;

@@ -101,7 +101,9 @@ public final class CheckProcess implements RestoredEtcdChecks.RestoredEtcd {
                         .filter(text -> text.startsWith("{"))
                         .map(text -> Serialization.unmarshal(text, Report.class))
                         .filter(report -> report.reason == null
-                                ? report.writtenAt != null && report.hash != null && report.steps.size() > Check.HASH_KV.position()
+                                ? report.writtenAt != null
+                                        && report.hash != null
+                                        && report.steps.size() > Check.HASH_KV.position()
                                 : report.reason.matches("[A-Za-z]{1,40}")
                                         && report.steps.stream()
                                                 .limit(PodOutcome.MAX_REPORTED_STEPS)
@@ -147,22 +149,31 @@ public final class CheckProcess implements RestoredEtcdChecks.RestoredEtcd {
     /** Returns the termination message. Once etcd has booted, a failed check stops no other: the next run may be a week away. */
     public String run() throws InterruptedException {
         var steps = new ArrayList<Step>();
-        List<DrillStep> checks = RestoredEtcdChecks.steps(this, request.checks().stream().map(CheckProcess::dataCheck).toList())
-                .stream()
-                .map(step -> new DrillStep(
-                        step.claim(), step.action(), DrillStep.When.ALWAYS, () -> steps.isEmpty() || booted != null))
-                .toList();
+        List<DrillStep> checks =
+                RestoredEtcdChecks.steps(
+                                this,
+                                request.checks().stream()
+                                        .map(CheckProcess::dataCheck)
+                                        .toList())
+                        .stream()
+                        .map(step -> new DrillStep(
+                                step.claim(),
+                                step.action(),
+                                DrillStep.When.ALWAYS,
+                                () -> steps.isEmpty() || booted != null))
+                        .toList();
         try {
-            StepRunner.run(checks, e -> new StepRunner.Failure(String.valueOf(e.getMessage()), ExitCode.SNAPSHOT), result -> {
-                if (!result.verified() && reason == null) {
-                    reason = reasonOf(steps.size());
-                }
-                steps.add(new Step(
-                        result.claim(),
-                        resultOf(result.verdict()),
-                        result.took().toMillis(),
-                        result.verified() ? Fact.describe(result.facts(), ", ") : result.message()));
-            });
+            StepRunner.run(
+                    checks, e -> new StepRunner.Failure(String.valueOf(e.getMessage()), ExitCode.SNAPSHOT), result -> {
+                        if (!result.verified() && reason == null) {
+                            reason = reasonOf(steps.size());
+                        }
+                        steps.add(new Step(
+                                result.claim(),
+                                resultOf(result.verdict()),
+                                result.took().toMillis(),
+                                result.verified() ? Fact.describe(result.facts(), ", ") : result.message()));
+                    });
         } finally {
             Optional.ofNullable(booted).ifPresent(EtcdConnection::close);
         }

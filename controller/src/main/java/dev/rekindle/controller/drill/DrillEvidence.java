@@ -148,7 +148,8 @@ final class DrillEvidence {
     static boolean mayBeDamaged(DrillRun run) {
         return run.result() == DrillResult.FAILED
                 && run.recoveryMilliseconds() == null
-                && NOT_FROM_DAMAGE.stream().noneMatch(reason -> reason.toString().equals(run.reason()));
+                && NOT_FROM_DAMAGE.stream()
+                        .noneMatch(reason -> reason.toString().equals(run.reason()));
     }
 
     private DrillRun check(OpenDestination open, CatalogueEntry entry, DrillRun run) {
@@ -229,7 +230,8 @@ final class DrillEvidence {
                 steps,
                 List.of(),
                 headlines,
-                identity, List.of());
+                identity,
+                List.of());
     }
 
     private static <T> void add(List<Fact> facts, String name, @Nullable T value, Function<T, String> text) {

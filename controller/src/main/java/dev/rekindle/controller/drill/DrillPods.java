@@ -65,9 +65,7 @@ record DrillPods(
     }
 
     PodResource resource(SourceRequest run) {
-        return client.pods()
-                .inNamespace(run.namespace())
-                .withName(run.name());
+        return client.pods().inNamespace(run.namespace()).withName(run.name());
     }
 
     Pod build(EtcdRestoreDrill drill) throws BlockedException, ProblemException {
@@ -184,8 +182,7 @@ record DrillPods(
             files.put(TicketFile.LOGIN_USER.fileName(), CheckProcess.USER);
             files.put(
                     TicketFile.LOGIN_HASH.fileName(),
-                    EtcdPassword.hash(
-                            request.password(), requireNonNull(run.token())));
+                    EtcdPassword.hash(request.password(), requireNonNull(run.token())));
         }
         return files;
     }
@@ -194,8 +191,7 @@ record DrillPods(
     boolean delete(EtcdRestoreDrill drill) {
         SourceRequest run = SourceRequest.of(drill);
         Pod pod = resource(run).get();
-        boolean exists = pod != null
-                && InjectedPod.hasToken(pod, requireNonNull(run.token()));
+        boolean exists = pod != null && InjectedPod.hasToken(pod, requireNonNull(run.token()));
         if (exists) {
             resource(run).delete();
         }

@@ -137,8 +137,12 @@ final class DrillRunner {
                 .map(warning -> StatusText.truncate(warning, StatusText.MAX_WORD_LENGTH))
                 .toList();
         var steps = new ArrayList<Step>();
-        steps.add(new Step(LOOKUP, DrillResult.PASSED, Math.max(0, took.toMillis()), texts.isEmpty() ? null : texts.getFirst()));
-        texts.stream().limit(MAX_WARNINGS).skip(1).forEach(text -> steps.add(new Step(WARNING, DrillResult.PASSED, 0L, text)));
+        steps.add(new Step(
+                LOOKUP, DrillResult.PASSED, Math.max(0, took.toMillis()), texts.isEmpty() ? null : texts.getFirst()));
+        texts.stream()
+                .limit(MAX_WARNINGS)
+                .skip(1)
+                .forEach(text -> steps.add(new Step(WARNING, DrillResult.PASSED, 0L, text)));
         if (texts.size() > MAX_WARNINGS) {
             String rest = (texts.size() - MAX_WARNINGS) + " more, which the dry run of a restore shows";
             steps.add(new Step(WARNING, DrillResult.PASSED, 0L, rest));
@@ -261,8 +265,7 @@ final class DrillRunner {
             pods.create(wanted, false);
             return PodOutcome.inProgress(run, "pod " + wanted.getMetadata().getName() + " is starting");
         }
-        DrillRun observed =
-                new PodOutcome(pod, requireNonNull(request.snapshot()), run, now).observe();
+        DrillRun observed = new PodOutcome(pod, requireNonNull(request.snapshot()), run, now).observe();
         if (observed.result() == null && !InjectedPod.isDone(pod)) {
             pods.ensureTicket(drill, pod);
         }
@@ -274,12 +277,11 @@ final class DrillRunner {
         var deletions = new LinkedHashMap<String, Callable<Boolean>>();
         deletions.put("pod " + request.name() + " or its Secret", () -> pods.delete(drill));
         if (request.needsCleanup()) {
-            deletions.put(
-                    "the built snapshot in restores/" + request.uid() + "/ of the change log", () -> {
-                        boolean ended = jobs.deleteJob(request);
-                        jobs.deleteSnapshots(request);
-                        return ended;
-                    });
+            deletions.put("the built snapshot in restores/" + request.uid() + "/ of the change log", () -> {
+                boolean ended = jobs.deleteJob(request);
+                jobs.deleteSnapshots(request);
+                return ended;
+            });
         }
         var left = new StringBuilder();
         boolean retry = false;

@@ -190,7 +190,8 @@ record PodOutcome(Pod pod, SnapshotReport snapshot, DrillRun run, Instant now) {
                 .findFirst();
         if (failure.isPresent()) {
             Step step = failure.get();
-            String reason = checks.contains(step) ? CheckProcess.reasonOf(checks.indexOf(step)) : Reason.INTERNAL.toString();
+            String reason =
+                    checks.contains(step) ? CheckProcess.reasonOf(checks.indexOf(step)) : Reason.INTERNAL.toString();
             return failed(
                     result.build(),
                     reason,

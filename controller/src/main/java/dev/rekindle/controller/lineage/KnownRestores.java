@@ -41,8 +41,10 @@ public final class KnownRestores {
                 client,
                 namespace,
                 etcd,
-                target -> (target.etcdCluster() != null && etcd.equals(target.etcdCluster().name()))
-                        || (target.statefulSet() != null && etcd.equals(target.statefulSet().name()))
+                target -> (target.etcdCluster() != null
+                                && etcd.equals(target.etcdCluster().name()))
+                        || (target.statefulSet() != null
+                                && etcd.equals(target.statefulSet().name()))
                         || (target.owner() != null && etcd.equals(target.owner().name())));
     }
 
@@ -52,7 +54,9 @@ public final class KnownRestores {
                         PagedList.of(client.resources(EtcdRestore.class).inNamespace(namespace))
                                 .filter(restore -> wanted.test(restore.getSpec().target()))
                                 .map(KnownRestores::of),
-                        PagedList.of(client.resources(EtcdBackup.class).inNamespace(namespace).withLabel(MetadataKeys.ACCEPT_LABEL, "true"))
+                        PagedList.of(client.resources(EtcdBackup.class)
+                                        .inNamespace(namespace)
+                                        .withLabel(MetadataKeys.ACCEPT_LABEL, "true"))
                                 .filter(backup -> backup.getStatus() != null
                                         && etcd.equals(backup.getStatus().cluster()))
                                 .map(KnownRestores::accepted))
@@ -68,7 +72,8 @@ public final class KnownRestores {
         }
         AftermathReport aftermath = status.aftermath();
         Optional<String> clusterId = Optional.ofNullable(aftermath.clusterId()).filter(KnownRestores::isClusterId);
-        Instant start = requireNonNullElse(status.startTime(), Instant.parse(restore.getMetadata().getCreationTimestamp()));
+        Instant start = requireNonNullElse(
+                status.startTime(), Instant.parse(restore.getMetadata().getCreationTimestamp()));
         if (status.phase() == RestorePhase.ROLLED_BACK
                 || (status.phase() == RestorePhase.CANCELLED && aftermath.rolledBackRevision() != null)) {
             return clusterId.map(id -> HistoryRecord.undone(requireNonNullElse(status.completionTime(), start), id));
@@ -100,8 +105,9 @@ public final class KnownRestores {
         EtcdBackupStatus status = backup.getStatus();
         Instant completed = requireNonNullElse(status.completionTime(), Instant.EPOCH);
         SnapshotReport snapshot = status.snapshot();
-        long revision =
-                snapshot == null ? 0 : Math.max(snapshot.revision(), requireNonNullElse(snapshot.compactRevision(), 0L));
+        long revision = snapshot == null
+                ? 0
+                : Math.max(snapshot.revision(), requireNonNullElse(snapshot.compactRevision(), 0L));
         return new Observation(
                 "EtcdBackup/" + backup.getMetadata().getName(),
                 "",

@@ -1,8 +1,5 @@
 package dev.rekindle.controller.node;
 
-import dev.rekindle.repository.mirror.Mirror;
-import dev.rekindle.repository.copy.CopyResult;
-import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.api.Reason;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.common.names.ControlPlaneNames;
@@ -17,9 +14,12 @@ import dev.rekindle.repository.catalogue.Catalogue;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.catalogue.CatalogueReader;
 import dev.rekindle.repository.copy.CopyException;
+import dev.rekindle.repository.copy.CopyResult;
 import dev.rekindle.repository.encoding.EncodingException;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.LogIndex;
+import dev.rekindle.repository.mirror.Mirror;
 import dev.rekindle.repository.retention.PruneJob;
 import dev.rekindle.repository.retention.PruneReport;
 import dev.rekindle.repository.retention.RetentionPolicy;
@@ -101,7 +101,9 @@ final class BucketCopier implements AutoCloseable {
 
     private Duration pass() throws IOException {
         Instant now = clock.instant();
-        Catalogue disk = new CatalogueReader(local, Optional.empty()).read(ObjectPrefix.ROOT).withoutSubdirectories();
+        Catalogue disk = new CatalogueReader(local, Optional.empty())
+                .read(ObjectPrefix.ROOT)
+                .withoutSubdirectories();
         List<HistoryRecord> records = disk.history().records();
         List<CatalogueEntry> backups = disk.entries().stream()
                 .filter(entry -> entry.verified() && !entry.time().isAfter(now))
@@ -114,7 +116,8 @@ final class BucketCopier implements AutoCloseable {
             List<HistoryRecord> held = list(destination).history().records();
             pending = new ArrayDeque<>(pending(backups, records, now));
             Mirror mirror = target.mirror(local, destination, directory);
-            mirror.copyHistory(records.stream().filter(each -> !held.contains(each)).toList());
+            mirror.copyHistory(
+                    records.stream().filter(each -> !held.contains(each)).toList());
             boolean hasCopied = false;
             while (!pending.isEmpty()) {
                 hasCopied |= copy(mirror, destination, pending.getFirst());

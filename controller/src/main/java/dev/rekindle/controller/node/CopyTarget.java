@@ -1,14 +1,14 @@
 package dev.rekindle.controller.node;
 
-import dev.rekindle.repository.mirror.Mirror;
-import dev.rekindle.objectstore.ObjectPrefix;
-import dev.rekindle.repository.log.ChangeLog;
-import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.api.Reason;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.manifest.ManifestSigner;
+import dev.rekindle.repository.mirror.Mirror;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package dev.rekindle.controller.node;
 
-import dev.rekindle.repository.mirror.Mirror;
-import java.util.Comparator;
 import dev.rekindle.api.Reason;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
@@ -12,9 +10,11 @@ import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.ListedSegment;
 import dev.rekindle.repository.log.LogCopy;
+import dev.rekindle.repository.mirror.Mirror;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -66,11 +66,13 @@ final class SegmentCopier implements AutoCloseable {
 
     private Duration pass() {
         try {
-            if (copied.last().isPresent() && local.find(copied.last().get().next()).isPresent()) {
+            if (copied.last().isPresent()
+                    && local.find(copied.last().get().next()).isPresent()) {
                 copy();
             } else if (System.nanoTime() - listNanos >= 0) {
                 List<ListedSegment> listed = local.list();
-                if (!listed.isEmpty() && !copied.last().equals(Optional.of(listed.getLast().id()))) {
+                if (!listed.isEmpty()
+                        && !copied.last().equals(Optional.of(listed.getLast().id()))) {
                     copied = LogCopy.Result.NONE;
                     copy();
                 }
@@ -99,14 +101,16 @@ final class SegmentCopier implements AutoCloseable {
                         && (local.find(gap.get().segment()).isPresent()
                                 || local.find(gap.get().segment().next()).isPresent())
                 ? Optional.of(new ProblemException(
-                        Reason.SNAPSHOT_CORRUPT, "the copy of the change log has a gap: " + gap.get().message()))
+                        Reason.SNAPSHOT_CORRUPT,
+                        "the copy of the change log has a gap: " + gap.get().message()))
                 : Optional.empty();
     }
 
     private void report(Optional<ProblemException> next) {
         Optional<String> message = next.map(ProblemException::userMessage);
         if (!message.equals(problem.map(ProblemException::userMessage))) {
-            message.ifPresent(text -> LOG.atWarn().addKeyValue("destination", name).log("cannot copy changes: {}", text));
+            message.ifPresent(
+                    text -> LOG.atWarn().addKeyValue("destination", name).log("cannot copy changes: {}", text));
             problem = next;
             listener.run();
         }
@@ -116,7 +120,9 @@ final class SegmentCopier implements AutoCloseable {
         if (mirror == null || System.nanoTime() - reopenNanos >= 0) {
             OpenDestination destination = target.reopen();
             if (copied.last().isPresent()
-                    && new ChangeLog(destination.store(), directory).find(copied.last().get()).isEmpty()) {
+                    && new ChangeLog(destination.store(), directory)
+                            .find(copied.last().get())
+                            .isEmpty()) {
                 // The destination names another bucket now.
                 copied = LogCopy.Result.NONE;
             }

@@ -128,8 +128,11 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore> {
     }
 
     private Optional<Duration> cleanUpReplay(EtcdRestore restore) {
-        return restore.getStatus() != null && restore.getStatus().replay() != null && SourceRequest.of(restore).needsCleanup()
-                ? live(restore).flatMap(jobs::cleanUp) : Optional.empty();
+        return restore.getStatus() != null
+                        && restore.getStatus().replay() != null
+                        && SourceRequest.of(restore).needsCleanup()
+                ? live(restore).flatMap(jobs::cleanUp)
+                : Optional.empty();
     }
 
     private static boolean isTerminating(KubernetesClient client, String namespace) {

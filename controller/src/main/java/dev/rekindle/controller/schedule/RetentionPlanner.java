@@ -78,7 +78,8 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
                     : 0;
             try {
                 plans.put(destination, planned(schedule, destination, group.getValue(), (store, entries, stored) -> {
-                    List<HistoryRecord> records = Stream.concat(stored.stream(), known.stream()).toList();
+                    List<HistoryRecord> records =
+                            Stream.concat(stored.stream(), known.stream()).toList();
                     var candidates = new Candidates(planned, marks(group.getValue(), entries, removable));
                     Optional<Duration> skew = storeClockSkew(destination);
                     Instant now = clock.instant();
@@ -87,13 +88,7 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
                             entries.values(),
                             all -> missingBytes > 0
                                     ? RetentionPlan.forRoom(
-                                            policy,
-                                            all,
-                                            now,
-                                            missingHere,
-                                            skew,
-                                            records,
-                                            claims.keys(group.getValue()))
+                                            policy, all, now, missingHere, skew, records, claims.keys(group.getValue()))
                                     : RetentionPlan.of(
                                             policy,
                                             all,

@@ -94,7 +94,8 @@ class DrillDecisionsTest {
         assertThat(List.of(
                         checked(10, 5),
                         checked(11, 5),
-                        observe("initContainerStatuses: [{name: restore-localize, state: {waiting: {reason: ErrImagePull}}}]"),
+                        observe(
+                                "initContainerStatuses: [{name: restore-localize, state: {waiting: {reason: ErrImagePull}}}]"),
                         observe(RESTORED + "containerStatuses: [{name: etcd, state: {terminated: {exitCode: 2}}}]")))
                 .noneMatch(DrillEvidence::mayBeDamaged);
     }

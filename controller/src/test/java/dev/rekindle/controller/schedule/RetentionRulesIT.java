@@ -201,7 +201,11 @@ class RetentionRulesIT {
 
             // The next backup stores what the EtcdRestore knows.
             takes(fixture, "2031-03-12T07");
-            fixture.site.client().resources(EtcdRestore.class).inNamespace(fixture.site.namespace()).delete();
+            fixture.site
+                    .client()
+                    .resources(EtcdRestore.class)
+                    .inNamespace(fixture.site.namespace())
+                    .delete();
             assertKept(fixture, "keepHourly: 1, minVerified: 1", "2031-03-12T07");
         }
     }

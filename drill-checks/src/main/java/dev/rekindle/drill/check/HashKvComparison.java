@@ -18,7 +18,8 @@ public record HashKvComparison(DrillVerdict verdict, String message) {
         if (expected == null || served.revision() > expected.revision()) {
             return new HashKvComparison(
                     option == IfImpossible.FAIL ? DrillVerdict.FAILED : DrillVerdict.NOT_REACHED,
-                    "not compared: " + (expected == null ? "the snapshot's hash is unknown" : "etcd hashed a later revision"));
+                    "not compared: "
+                            + (expected == null ? "the snapshot's hash is unknown" : "etcd hashed a later revision"));
         }
         return served.hash() == expected.hash() && served.revision() == expected.revision()
                 ? new HashKvComparison(DrillVerdict.PROVED, describe(served))

@@ -106,8 +106,7 @@ public final class RestoredEtcdChecks {
             throw new CheckFailedException(comparison.message());
         }
         return List.of(
-                new Fact("HashKV", Long.toString(served.hash())),
-                new Fact("at revision", count(served.revision())));
+                new Fact("HashKV", Long.toString(served.hash())), new Fact("at revision", count(served.revision())));
     }
 
     private static DataCheck.Finding alarms(EtcdConnection etcd) throws EtcdException {

@@ -24,7 +24,8 @@ public final class StepRunner {
         var results = new ArrayList<DrillStepResult>();
         for (DrillStep step : steps) {
             if (step.applies().getAsBoolean()) {
-                boolean due = step.when() == DrillStep.When.ALWAYS || results.stream().allMatch(DrillStepResult::verified);
+                boolean due =
+                        step.when() == DrillStep.When.ALWAYS || results.stream().allMatch(DrillStepResult::verified);
                 results.add(due ? run(step, errors) : DrillStepResult.notReached(step.claim()));
                 listener.accept(results.getLast());
             }

@@ -22,7 +22,9 @@ class HashKvComparisonTest {
         Optional<HashKv> expected = known ? Optional.of(new HashKv(10, 7, -1)) : Optional.empty();
         var served = new HashKv(hash, revision, -1);
 
-        assertThat(HashKvComparison.of(expected, served, IfImpossible.FAIL).verdict()).isEqualTo(withFail);
-        assertThat(HashKvComparison.of(expected, served, IfImpossible.SKIP).verdict()).isEqualTo(withSkip);
+        assertThat(HashKvComparison.of(expected, served, IfImpossible.FAIL).verdict())
+                .isEqualTo(withFail);
+        assertThat(HashKvComparison.of(expected, served, IfImpossible.SKIP).verdict())
+                .isEqualTo(withSkip);
     }
 }

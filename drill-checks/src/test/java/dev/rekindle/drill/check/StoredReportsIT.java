@@ -43,7 +43,8 @@ class StoredReportsIT {
             Files.writeString(store.path(reports.key(year + "0101T000000Z_ns_weekly.html")), "old");
         }
         var signer = TestKey.in(directory, "reports").signer();
-        var report = new DrillReport("weekly", TUESDAY, Duration.ZERO, List.of(), List.of(), List.of(), List.of(), List.of());
+        var report = new DrillReport(
+                "weekly", TUESDAY, Duration.ZERO, List.of(), List.of(), List.of(), List.of(), List.of());
 
         ObjectKey key = StoredReports.store(store, Optional.of(signer), backup, "ns_weekly", report);
 
@@ -56,6 +57,10 @@ class StoredReportsIT {
                 .hasSize(62)
                 .first()
                 .matches(oldest -> oldest.key().name().startsWith("1902"));
-        assertThat(new CatalogueReader(store, Optional.empty()).read(ObjectPrefix.ROOT).entries()).extracting(CatalogueEntry::key).containsExactly(backup);
+        assertThat(new CatalogueReader(store, Optional.empty())
+                        .read(ObjectPrefix.ROOT)
+                        .entries())
+                .extracting(CatalogueEntry::key)
+                .containsExactly(backup);
     }
 }

@@ -201,7 +201,8 @@ public final class RecoverCommand implements Subcommand {
                 }
             } finally {
                 if (console.isStructured()) {
-                    var document = report.document(snapshot.description(), snapshot.file().revision());
+                    var document = report.document(
+                            snapshot.description(), snapshot.file().revision());
                     document.put("warnings", snapshot.warnings());
                     console.document(document);
                 }

@@ -40,7 +40,8 @@ public record NodeRestoreCommands(List<Choice> choices, String onEmptyMachine, O
                 .sorted(BackupSummary.OLDEST_FIRST.reversed())
                 .map(backup -> {
                     BackupSummary.OnNode node = Objects.requireNonNull(backup.node());
-                    String command = name.isPresent() ? RESTORE + " --from " + ShellWord.quote(node.path()) : LATEST + limit;
+                    String command =
+                            name.isPresent() ? RESTORE + " --from " + ShellWord.quote(node.path()) : LATEST + limit;
                     return new Choice(node.name(), backup, command);
                 })
                 .toList();

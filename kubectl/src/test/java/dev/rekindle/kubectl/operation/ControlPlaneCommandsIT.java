@@ -187,7 +187,8 @@ class ControlPlaneCommandsIT {
                 "node restore --latest",
                 "--join",
                 "--recovery-file");
-        assertThat(fixture.admin("restore --into control-plane --before 2099-01-01T00:00Z").err())
+        assertThat(fixture.admin("restore --into control-plane --before 2099-01-01T00:00Z")
+                        .err())
                 .contains("node restore --latest --before 2099-01-01T00:00:00Z")
                 .doesNotContain(command);
         CommandResult named = fixture.admin("restore control-plane-m1-1 --into sts/etcd --replace");

@@ -121,15 +121,18 @@ class RestoreCommandsIT {
     @ValueSource(strings = {"restore --into", "drill"})
     void takesEverySelector(String command) {
         Map.of("--before 1:02", "before:", "--at 1:02", "time:", "--at-revision 7", "revision: 7")
-                .forEach((flag, field) -> assertThat(fixture.admin(command + " sts/etcd --dry-run=client --from offsite " + flag)
-                                .orFail()
-                                .out())
+                .forEach((flag, field) -> assertThat(
+                                fixture.admin(command + " sts/etcd --dry-run=client --from offsite " + flag)
+                                        .orFail()
+                                        .out())
                         .contains(field, "offsite"));
     }
 
     @Test
     void annotatesAnAcceptedBackup() {
-        assertThat(fixture.admin("backup sts/etcd --to offsite --accept --dry-run=client").orFail().out())
+        assertThat(fixture.admin("backup sts/etcd --to offsite --accept --dry-run=client")
+                        .orFail()
+                        .out())
                 .contains("rekindle.dev/accept: \"true\"");
     }
 

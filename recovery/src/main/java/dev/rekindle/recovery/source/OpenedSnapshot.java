@@ -36,7 +36,8 @@ import java.util.Set;
  * @param encryptionConfig the keys among the backup's files, if any
  * @param warnings what was skipped or is in doubt; they have been shown
  */
-public record OpenedSnapshot(SnapshotFile file, String description, String options, EncryptionConfig encryptionConfig, List<String> warnings)
+public record OpenedSnapshot(
+        SnapshotFile file, String description, String options, EncryptionConfig encryptionConfig, List<String> warnings)
         implements AutoCloseable {
     /** Selects the snapshot, verifies all of it, and opens it. */
     public static OpenedSnapshot open(RecoverFlags flags, Caller caller)
@@ -47,13 +48,15 @@ public record OpenedSnapshot(SnapshotFile file, String description, String optio
         try (source) {
             SelectedSnapshot snapshot = source.select(selector, Set.of(Rule.FALL_BACK), flags.increments(), true);
             Optional<Chosen> first = snapshot.chosen();
-            EncryptionConfig encryption =
-                    first.isPresent() ? encryptionConfig(source, first.get().backup(), caller) : EncryptionConfig.none();
+            EncryptionConfig encryption = first.isPresent()
+                    ? encryptionConfig(source, first.get().backup(), caller)
+                    : EncryptionConfig.none();
             SnapshotFile file = snapshot.open(scratch);
             String detail = snapshot.chosen()
                     .map(chosen -> age(chosen, selector))
                     .orElse(", revision " + file.revision() + " (no manifest tells its time and cluster)");
-            return new OpenedSnapshot(file, snapshot.describe() + detail, flags.flagsFor(snapshot), encryption, snapshot.warnings());
+            return new OpenedSnapshot(
+                    file, snapshot.describe() + detail, flags.flagsFor(snapshot), encryption, snapshot.warnings());
         } catch (SnapshotCorruptException e) {
             throw ErrorReports.ofSnapshot(source.place().toString(), e).asException();
         } catch (RestoreException e) {
@@ -63,9 +66,11 @@ public record OpenedSnapshot(SnapshotFile file, String description, String optio
 
     /** Returns a clause that says how much older a full backup is than what was asked for. */
     private static String age(Chosen chosen, Selector selector) {
-        Optional<Instant> asked =
-                selector instanceof Selector.At(RestorePoint.AtTime(Instant time)) ? Optional.of(time) : Optional.empty();
-        Duration age = Duration.between(chosen.time(), asked.orElseGet(Instant::now)).truncatedTo(ChronoUnit.SECONDS);
+        Optional<Instant> asked = selector instanceof Selector.At(RestorePoint.AtTime(Instant time))
+                ? Optional.of(time)
+                : Optional.empty();
+        Duration age =
+                Duration.between(chosen.time(), asked.orElseGet(Instant::now)).truncatedTo(ChronoUnit.SECONDS);
         return age.isNegative() || chosen.replay().isPresent()
                 ? ""
                 : ", " + age.toString().substring("PT".length()).toLowerCase(Locale.ROOT)

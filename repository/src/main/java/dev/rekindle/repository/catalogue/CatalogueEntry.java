@@ -7,10 +7,8 @@ import dev.rekindle.repository.history.Observation;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.manifest.SignatureCheck;
 import dev.rekindle.repository.manifest.SignatureCheck.BadSignature;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 

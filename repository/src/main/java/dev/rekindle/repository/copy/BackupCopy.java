@@ -1,14 +1,7 @@
 package dev.rekindle.repository.copy;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.rekindle.repository.manifest.ManifestJson;
-import dev.rekindle.repository.encoding.ObjectEncoding;
-import dev.rekindle.repository.encoding.EncodedUpload;
-import dev.rekindle.repository.catalogue.StoredHistory;
-import dev.rekindle.repository.history.HistoryRecord;
-import dev.rekindle.repository.catalogue.CatalogueEntry;
-import dev.rekindle.repository.catalogue.SmallObjects;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.ObjectKey;
@@ -21,14 +14,21 @@ import dev.rekindle.repository.BackupException;
 import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.ChunkBroadcaster;
 import dev.rekindle.repository.Publication;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.catalogue.ManifestReader;
 import dev.rekindle.repository.catalogue.ManifestReader.Reading;
+import dev.rekindle.repository.catalogue.SmallObjects;
+import dev.rekindle.repository.catalogue.StoredHistory;
 import dev.rekindle.repository.copy.CopyException.Reason;
 import dev.rekindle.repository.copy.CopyResult.Proof;
+import dev.rekindle.repository.encoding.EncodedUpload;
+import dev.rekindle.repository.encoding.ObjectEncoding;
 import dev.rekindle.repository.encoding.Sha256;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.repository.manifest.ControlPlane;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.manifest.ManifestContent;
+import dev.rekindle.repository.manifest.ManifestJson;
 import dev.rekindle.repository.manifest.SignatureCheck.BadSignature;
 import dev.rekindle.repository.manifest.StoredEncoding;
 import dev.rekindle.repository.verify.DeepScan;
@@ -107,7 +107,11 @@ public final class BackupCopy {
         }
         Manifest.StoredBytes bytes = source.described().object();
         Manifest manifest = complete(
-                publication, request.destination(), stored, bytes.size(), bytes.sha256(),
+                publication,
+                request.destination(),
+                stored,
+                bytes.size(),
+                bytes.sha256(),
                 () -> publish(publication, request, source, stored));
         return new CopyResult(stored, manifest, proof, source.manifest().signature());
     }
@@ -120,7 +124,8 @@ public final class BackupCopy {
         Manifest source = entry.state().readManifest().orElseThrow();
         StoredObject object = entry.object().orElseThrow();
         String name = request.destination().object().value();
-        var plainKey = new ObjectKey(name.substring(0, name.length() - BackupKeys.encoding(entry.key()).length()));
+        var plainKey = new ObjectKey(name.substring(
+                0, name.length() - BackupKeys.encoding(entry.key()).length()));
         BackupKeys keys = new BackupKeys(plainKey, request.destination().manifest()).encoded(encoding);
         Optional<byte[]> files = entry.hasFiles()
                 ? Optional.of(FilesScan.read(
@@ -130,9 +135,13 @@ public final class BackupCopy {
         Publication publication = begin(request, keys);
         EncodedUpload.StoredForm form;
         StoredObject stored;
-        try (Upload upload = to.create(keys.object(), request.metadata(), source.plain().size());
+        try (Upload upload = to.create(
+                        keys.object(), request.metadata(), source.plain().size());
                 var encoded = new EncodedUpload(
-                        upload, encoding, source.source().clusterId(), source.time().started())) {
+                        upload,
+                        encoding,
+                        source.source().clusterId(),
+                        source.time().started())) {
             requireNone(object, source.verify(DeepScan.of(from, object, source, Optional.empty(), encoded::write)));
             form = encoded.finish(source.plain().size(), source.plain().sha256());
             stored = upload.complete();
@@ -149,7 +158,8 @@ public final class BackupCopy {
                     source.tool(),
                     source.controlPlane().map(plane -> plane.withFiles(Optional.empty())));
             if (files.isPresent()) {
-                return publication.writeWithFiles(keys, request.metadata(), manifest, files.get(), encoding.recipients());
+                return publication.writeWithFiles(
+                        keys, request.metadata(), manifest, files.get(), encoding.recipients());
             }
             publication.write(keys, manifest);
             return manifest;
@@ -342,7 +352,8 @@ public final class BackupCopy {
 
     private void requireEqual(Source source, String field, Object expected, Object found) throws CopyException {
         if (!expected.equals(found)) {
-            requireNone(source.object(), List.of(new Manifest.Difference(field, expected.toString(), found.toString())));
+            requireNone(
+                    source.object(), List.of(new Manifest.Difference(field, expected.toString(), found.toString())));
         }
     }
 

@@ -1,11 +1,11 @@
 package dev.rekindle.repository.copy;
 
-import java.util.List;
-import dev.rekindle.repository.catalogue.CatalogueEntry;
-import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
+import dev.rekindle.repository.history.HistoryRecord;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -41,7 +41,8 @@ public record CopyRequest(
     /** Creates a request for a listed backup. */
     public static CopyRequest of(
             CatalogueEntry backup, BackupKeys destination, CopySignature signature, List<HistoryRecord> history) {
-        var source = new BackupKeys(backup.key(), backup.manifest().orElseThrow().key());
+        var source =
+                new BackupKeys(backup.key(), backup.manifest().orElseThrow().key());
         return new CopyRequest(source, destination, signature, Optional.empty(), Metadata.NONE, history);
     }
 }

@@ -1,10 +1,10 @@
 package dev.rekindle.repository.log;
 
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
  * The result of reading every segment of a log: its digest, signature and place in the chain.

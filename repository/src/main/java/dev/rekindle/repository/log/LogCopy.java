@@ -1,16 +1,16 @@
 package dev.rekindle.repository.log;
 
-import java.util.function.Predicate;
-import java.util.Collections;
-import java.util.TreeMap;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.encoding.ObjectEncoding;
 import dev.rekindle.repository.manifest.ManifestSigner;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Copies the segments that another log lacks, oldest first, and checks each. Programs use it through a mirror.
@@ -71,19 +71,21 @@ public record LogCopy(
             ListedSegment copy = present.get(segment.id());
             if (copy == null) {
                 // Encryption never gives the same bytes again, so the following copy would not continue a new one.
-                boolean fits = encoding.isEmpty() || !present.containsKey(segment.id().next());
+                boolean fits =
+                        encoding.isEmpty() || !present.containsKey(segment.id().next());
                 if (fits && segment.id().compareTo(start) >= 0) {
                     lacking.add(segment);
                     present.put(segment.id(), segment);
                 }
-            } else if (encoding.isEmpty() && copy.object().size() < segment.object().size()) {
+            } else if (encoding.isEmpty()
+                    && copy.object().size() < segment.object().size()) {
                 checkCut(copy).ifPresent(problems::add);
             }
         }
         LogCheck.holes(List.copyOf(present.values()))
                 .tailMap(start, false)
-                .forEach((next, hole) -> problems.add(new Problem(
-                        Problem.Kind.MISSING, new SegmentId(next.timeline(), next.sequence() - 1), hole)));
+                .forEach((next, hole) -> problems.add(
+                        new Problem(Problem.Kind.MISSING, new SegmentId(next.timeline(), next.sequence() - 1), hole)));
         return copy(lacking, from.segments().getLast().id(), problems);
     }
 
@@ -98,7 +100,8 @@ public record LogCopy(
         for (CatalogueEntry base : stranded) {
             for (SegmentRun run : from.runs()) {
                 if (run.spans(LogIndex.manifest(base))) {
-                    run.from(header -> header.lastRevision() > LogIndex.revision(base)
+                    run
+                            .from(header -> header.lastRevision() > LogIndex.revision(base)
                                     || !header.end().isBefore(base.time()))
                             .stream()
                             .limit(1)
@@ -160,7 +163,8 @@ public record LogCopy(
 
     private Optional<Problem> objection(SegmentFile file) {
         SegmentHeader header = file.stored().header();
-        String gap = "segment " + header.id().path() + " is not copied, and the copy has a gap until the next full backup: ";
+        String gap =
+                "segment " + header.id().path() + " is not copied, and the copy has a gap until the next full backup: ";
         // A verifier has rejected a wrong signature by now, but may accept a missing one.
         boolean verified = source.verifier().isPresent() && file.isSigned();
         if (signer.isPresent() && !verified && !isOwn.test(file)) {

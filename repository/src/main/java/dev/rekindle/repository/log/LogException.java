@@ -58,7 +58,8 @@ public final class LogException extends IOException {
     public static LogException foreignBase(long revision) {
         String explanation = "the full backup and the recorded changes differ at revision " + revision
                 + ", so they are not of one history";
-        return new LogException(Reason.MISMATCH, new Damage(Optional.empty(), explanation), "restore a full backup alone");
+        return new LogException(
+                Reason.MISMATCH, new Damage(Optional.empty(), explanation), "restore a full backup alone");
     }
 
     /** Returns the damaged object, if one is to blame. */

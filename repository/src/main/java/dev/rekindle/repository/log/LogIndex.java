@@ -1,7 +1,6 @@
 package dev.rekindle.repository.log;
 
 import dev.rekindle.objectstore.ObjectStoreException;
-import dev.rekindle.repository.catalogue.BackupState;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.catalogue.CatalogueReader;
 import dev.rekindle.repository.history.Observation;

@@ -73,10 +73,16 @@ public record RestorableRun(SegmentRun run, List<CatalogueEntry> bases, RestoreW
 
     /** Leaves out backups from outside the recording that only repeat a revision. They may be of a restored or emptied etcd. */
     public RestorableRun withOwnBases() {
-        Predicate<CatalogueEntry> inside = base -> run.distance(LogIndex.manifest(base)).isZero();
-        Set<Long> revisions = bases.stream().filter(inside).map(LogIndex::revision).collect(Collectors.toSet());
+        Predicate<CatalogueEntry> inside =
+                base -> run.distance(LogIndex.manifest(base)).isZero();
+        Set<Long> revisions =
+                bases.stream().filter(inside).map(LogIndex::revision).collect(Collectors.toSet());
         return new RestorableRun(
-                run, bases.stream().filter(inside.or(base -> !revisions.contains(LogIndex.revision(base)))).toList(), range);
+                run,
+                bases.stream()
+                        .filter(inside.or(base -> !revisions.contains(LogIndex.revision(base))))
+                        .toList(),
+                range);
     }
 
     /** Plans the replay of a revision onto the newest base up to it. */

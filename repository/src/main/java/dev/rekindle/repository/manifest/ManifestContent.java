@@ -6,7 +6,6 @@ import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.Member;
 import dev.rekindle.snapshot.MemberRole;
 import dev.rekindle.snapshot.SnapshotReport;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 

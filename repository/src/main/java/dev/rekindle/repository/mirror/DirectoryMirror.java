@@ -1,44 +1,44 @@
 package dev.rekindle.repository.mirror;
 
-import dev.rekindle.repository.log.LogException;
-import java.util.stream.Collectors;
-import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
-import java.util.Collections;
+import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.catalogue.Catalogue;
-import java.util.Optional;
-import dev.rekindle.repository.history.Observation;
-import java.util.LinkedHashMap;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.catalogue.CatalogueReader;
-import dev.rekindle.repository.select.Chosen;
-import java.util.function.LongConsumer;
-import java.util.HashSet;
-import dev.rekindle.repository.select.Repository;
-import dev.rekindle.repository.select.RefusalException;
+import dev.rekindle.repository.copy.CopyException;
 import dev.rekindle.repository.copy.CopyResult;
 import dev.rekindle.repository.copy.CopySignature;
-import java.util.Set;
+import dev.rekindle.repository.history.HistoryRecord;
+import dev.rekindle.repository.history.Observation;
 import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.LogCopy;
-import java.util.function.Function;
+import dev.rekindle.repository.log.LogException;
 import dev.rekindle.repository.log.LogIndex;
-import java.util.stream.Stream;
-import dev.rekindle.repository.manifest.Manifest;
-import java.time.Duration;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.TreeSet;
-import java.util.List;
-import dev.rekindle.repository.copy.CopyException;
-import dev.rekindle.objectstore.ObjectStoreException;
-import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.log.RestorableRun;
-import java.time.Instant;
-import dev.rekindle.repository.history.HistoryRecord;
+import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.select.Chosen;
+import dev.rekindle.repository.select.RefusalException;
+import dev.rekindle.repository.select.Repository;
 import dev.rekindle.repository.select.Selector;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs every step of a {@link Mirror} once, so that the copy restores and doubts what its source does. It deletes no data. */
 public final class DirectoryMirror {
@@ -66,7 +66,8 @@ public final class DirectoryMirror {
             if (!problems.isEmpty()) {
                 throw new LogException(
                         LogException.Reason.DAMAGED,
-                        problems.size() + " of the segments could not be copied: " + problems.getFirst().message());
+                        problems.size() + " of the segments could not be copied: "
+                                + problems.getFirst().message());
             }
             if (!failed.isEmpty()) {
                 throw failed.values().iterator().next();
@@ -94,7 +95,10 @@ public final class DirectoryMirror {
 
     /** Prepares one run. {@code progress} is called before each backup, and its result receives the bytes read. */
     public DirectoryMirror(
-            Repository source, ChangeLog target, CopySignature signature, Function<CatalogueEntry, LongConsumer> progress) {
+            Repository source,
+            ChangeLog target,
+            CopySignature signature,
+            Function<CatalogueEntry, LongConsumer> progress) {
         this.source = source;
         this.target = target;
         this.signature = signature;
@@ -119,9 +123,13 @@ public final class DirectoryMirror {
         Optional<LogIndex> held = before.equals(Instant.MAX) && catalogue.logs().contains(directory)
                 ? Optional.of(listOwnLog(directory, clusters(own.stream())))
                 : Optional.empty();
-        for (ObjectPrefix each : own.stream().map(one -> BackupKeys.directoryOf(one.key())).distinct().toList()) {
+        for (ObjectPrefix each : own.stream()
+                .map(one -> BackupKeys.directoryOf(one.key()))
+                .distinct()
+                .toList()) {
             if (!catalogue.history().recordsOf(each).isEmpty()) {
-                records.addAll(Mirror.trustedHistory(source.store(), each, signature).records());
+                records.addAll(
+                        Mirror.trustedHistory(source.store(), each, signature).records());
             }
         }
 
@@ -130,7 +138,10 @@ public final class DirectoryMirror {
         var wanted = new TreeSet<>(CatalogueEntry.NEWEST_FIRST.reversed());
         wanted.addAll(choices);
         wanted.addAll(Mirror.evidence(
-                own.stream().filter(each -> each.verified() && manifest(each).time().finished().isBefore(before)).toList(),
+                own.stream()
+                        .filter(each -> each.verified()
+                                && manifest(each).time().finished().isBefore(before))
+                        .toList(),
                 records));
         for (CatalogueEntry backup : wanted) {
             copy(mirror, backup);
@@ -157,7 +168,9 @@ public final class DirectoryMirror {
         } catch (RefusalException e) {
             List<CatalogueEntry> entries = source.catalogue().entries();
             List<CatalogueEntry> offered = e.candidates().stream()
-                    .flatMap(one -> entries.stream().filter(each -> each.key().value().equals(one.source().name())))
+                    .flatMap(one -> entries.stream()
+                            .filter(each ->
+                                    each.key().value().equals(one.source().name())))
                     .toList();
             if (!DOUBTS.contains(e.kind()) || !ofSameEtcd(offered.getLast()).containsAll(offered)) {
                 throw e;
@@ -185,13 +198,17 @@ public final class DirectoryMirror {
     }
 
     private List<CatalogueEntry> heldBackups() throws IOException {
-        return new CatalogueReader(target.store(), target.verifier()).read(target.directory()).withoutSubdirectories().entries();
+        return new CatalogueReader(target.store(), target.verifier())
+                .read(target.directory())
+                .withoutSubdirectories()
+                .entries();
     }
 
     private LogIndex listOwnLog(ObjectPrefix directory, Set<String> clusters) throws IOException {
         source.index(directory).runs().forEach(run -> clusters.add(run.last().clusterId()));
         LogIndex held = LogIndex.of(target, List.of());
-        if (!held.runs().isEmpty() && !clusters.contains(held.runs().getLast().last().clusterId())) {
+        if (!held.runs().isEmpty()
+                && !clusters.contains(held.runs().getLast().last().clusterId())) {
             throw new ForeignTargetException(target, "the change log");
         }
         return held;
@@ -213,8 +230,8 @@ public final class DirectoryMirror {
                 .ifPresent(denied -> warnings.add("an old pin stays: " + denied.getMessage()));
         copy.window().gaps().reversed().stream()
                 .findFirst()
-                .ifPresent(gap -> warnings.add(
-                        "the copy cannot restore the times from " + gap.from() + " to " + gap.to() + ": " + gap.cause()));
+                .ifPresent(gap -> warnings.add("the copy cannot restore the times from " + gap.from() + " to "
+                        + gap.to() + ": " + gap.cause()));
         return result;
     }
 
@@ -248,7 +265,8 @@ public final class DirectoryMirror {
         String sha256 = manifest(backup).object().sha256();
         return new CatalogueReader(target.store(), target.verifier())
                 .readOne(target.directory().key(backup.key().name()))
-                .filter(copy -> copy.verified() && manifest(copy).object().sha256().equals(sha256))
+                .filter(copy ->
+                        copy.verified() && manifest(copy).object().sha256().equals(sha256))
                 .isPresent();
     }
 

@@ -48,8 +48,13 @@ public final class Mirror {
      * @param isOwn tells which segments may be signed although no signature of theirs was verified
      */
     public static Mirror of(
-            ChangeLog from, ChangeLog to, CopySignature signature, Predicate<SegmentFile> isOwn, boolean onlyEncrypted) {
-        return new Mirror(new LogCopy(from, to, signature.signedBy(), isOwn, Optional.empty(), onlyEncrypted), signature);
+            ChangeLog from,
+            ChangeLog to,
+            CopySignature signature,
+            Predicate<SegmentFile> isOwn,
+            boolean onlyEncrypted) {
+        return new Mirror(
+                new LogCopy(from, to, signature.signedBy(), isOwn, Optional.empty(), onlyEncrypted), signature);
     }
 
     /** Encrypts and signs what is on a node's own disk, to which only root can write. */
@@ -85,9 +90,15 @@ public final class Mirror {
     /** Returns the verified backups without which a copy of the newest would hide a doubt, or lack the last good state. */
     public static List<CatalogueEntry> evidence(List<CatalogueEntry> verified, List<HistoryRecord> records) {
         var names = new HashSet<String>();
-        new History(verified.stream().flatMap(each -> each.observation().stream()).toList(), records)
+        new History(
+                        verified.stream()
+                                .flatMap(each -> each.observation().stream())
+                                .toList(),
+                        records)
                 .forEachNeeded((backup, _) -> names.add(backup.name()));
-        return verified.stream().filter(each -> names.contains(each.key().value())).toList();
+        return verified.stream()
+                .filter(each -> names.contains(each.key().value()))
+                .toList();
     }
 
     /** Stores trusted records, signed like the backups. */
@@ -106,7 +117,9 @@ public final class Mirror {
                 directory.key(backup.manifest().orElseThrow().key().name()));
         var request = CopyRequest.of(backup, keys, signature, records);
         var copy = new BackupCopy(log.source().store(), log.target().store(), progress);
-        return log.encoding().isPresent() ? copy.encrypt(backup, request, log.encoding().get()) : copy.run(request);
+        return log.encoding().isPresent()
+                ? copy.encrypt(backup, request, log.encoding().get())
+                : copy.run(request);
     }
 
     /** Copies the segments that the target's listing lacks. Those before its first are copied only if one of its bases needs them. */

@@ -174,7 +174,9 @@ public final class Repository {
             } catch (LogException e) {
                 if (selector instanceof Selector.Named) {
                     throw new RefusalException(
-                            RefusalException.Kind.DAMAGED, e.damage().orElseThrow(() -> e).explanation(), List.of());
+                            RefusalException.Kind.DAMAGED,
+                            e.damage().orElseThrow(() -> e).explanation(),
+                            List.of());
                 }
                 if (e.reason() == LogException.Reason.MISMATCH
                         && selector instanceof Selector.At(RestorePoint.AtEnd())

@@ -74,8 +74,8 @@ final class StoreSurvey {
             if (Thread.currentThread().isInterrupted()) {
                 throw e;
             }
-            warnings.add("the change log in " + catalogue.location() + directory + " was not read, and may have newer changes: "
-                    + e.getMessage());
+            warnings.add("the change log in " + catalogue.location() + directory
+                    + " was not read, and may have newer changes: " + e.getMessage());
         }
     }
 
@@ -156,7 +156,8 @@ final class StoreSurvey {
             return new Chosen(backup, Optional.empty(), highest, List.copyOf(warnings), result.newerChanges());
         }
         // For the end, the newest backup is right whichever etcd it is of.
-        ReplayPlan plan = (limit().equals(Instant.MAX) ? run : run.withOwnBases()).plan(state.revision(), state.time(), highest);
+        ReplayPlan plan =
+                (limit().equals(Instant.MAX) ? run : run.withOwnBases()).plan(state.revision(), state.time(), highest);
         catalogue.entries().stream()
                 .filter(each -> each.state() instanceof BackupState.Suspect
                         && !each.time().isBefore(plan.base().time()))

@@ -364,8 +364,7 @@ class CatalogueReaderIT {
         Path later = store.path(backups.put("", TUESDAY).manifest());
         Files.writeString(later, Files.readString(later).replace("\"format\": 1", "\"format\": 3"));
 
-        assertThatThrownBy(() -> latest(store, Instant.MAX))
-                .hasMessageContaining("use a newer one");
+        assertThatThrownBy(() -> latest(store, Instant.MAX)).hasMessageContaining("use a newer one");
     }
 
     @Test

@@ -27,7 +27,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StoredHistoryTest {
     private static final ObjectPrefix NODE = new ObjectPrefix("m1/");
     private static final HistoryRecord RECORD = new HistoryRecord(
-            HistoryRecord.Kind.RESTORED, Instant.parse("2031-03-12T02:00:00Z"), "cafe", 7, true, Optional.of("a\nb.db"));
+            HistoryRecord.Kind.RESTORED,
+            Instant.parse("2031-03-12T02:00:00Z"),
+            "cafe",
+            7,
+            true,
+            Optional.of("a\nb.db"));
 
     private final MemoryStore store = new MemoryStore(InstantSource.system());
 
@@ -49,7 +54,8 @@ class StoredHistoryTest {
         TestKey key = TestKey.in(directory, "own");
         var verifier = Optional.of(ManifestVerifier.of(List.of(key.publicPem()), ManifestVerifier.Demand.REQUIRED));
         StoredHistory.publish(store, NODE, RECORD, Optional.empty());
-        StoredHistory.publish(store, NODE, RECORD, Optional.of(TestKey.in(directory, "other").signer()));
+        StoredHistory.publish(
+                store, NODE, RECORD, Optional.of(TestKey.in(directory, "other").signer()));
 
         assertThat(read(verifier).records()).isEmpty();
         assertThat(read(verifier).ignored().toString()).contains("has no signature", "not trusted");

@@ -27,16 +27,14 @@ class HistoryTest {
         assertThat(doubt(List.of(taken("b", 5, "cafe", 900), taken("a", 0, "cafe", 901))))
                 .as("two at once")
                 .isEmpty();
-        assertThat(doubt(
-                        List.of(taken("b", 3600, "beef", 1_000_000_900), taken("a", 0, "cafe", 900))))
+        assertThat(doubt(List.of(taken("b", 3600, "beef", 1_000_000_900), taken("a", 0, "cafe", 900))))
                 .as("a restored cluster has another id, and goes on higher")
                 .isEmpty();
     }
 
     @Test
     void detectsRegressionAcrossClusters() {
-        assertThat(doubt(
-                        List.of(taken("empty", 3600, "cafe", 3), taken("restored", 0, "beef", 1_000_000_900))))
+        assertThat(doubt(List.of(taken("empty", 3600, "cafe", 3), taken("restored", 0, "beef", 1_000_000_900))))
                 .as("a new one after the loss of a restored one")
                 .isPresent();
     }

@@ -31,9 +31,7 @@ class RestoredEtcdTest {
         "two clusters of which one was restored,    a10 b10 a20 b20 c1020 b30,         true",
     })
     void reportsAmbiguityOnlyIfNewestIsDoubtful(String name, String backups, boolean inDoubt) {
-        assertThat(doubt(backups, false).isPresent())
-                .as(name)
-                .isEqualTo(inDoubt);
+        assertThat(doubt(backups, false).isPresent()).as(name).isEqualTo(inDoubt);
     }
 
     /** A restore raised the revisions of {@code b} far beyond those of the states that came later. */

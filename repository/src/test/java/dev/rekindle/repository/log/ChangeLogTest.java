@@ -1,12 +1,11 @@
 package dev.rekindle.repository.log;
 
-import dev.rekindle.repository.mirror.Mirror;
-import dev.rekindle.repository.copy.CopySignature;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.repository.copy.CopySignature;
 import dev.rekindle.repository.encoding.Compression;
 import dev.rekindle.repository.encoding.EncodingException;
 import dev.rekindle.repository.encoding.ObjectEncoding;
@@ -14,6 +13,7 @@ import dev.rekindle.repository.encoding.PrivateKeys;
 import dev.rekindle.repository.encoding.Recipients;
 import dev.rekindle.repository.manifest.ManifestVerifier;
 import dev.rekindle.repository.manifest.TestKey;
+import dev.rekindle.repository.mirror.Mirror;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,9 +98,13 @@ class ChangeLogTest {
         PrivateKeys key = PrivateKeys.generate();
         TestKey signing = TestKey.in(directory, "signing");
         var verifier = Optional.of(ManifestVerifier.of(List.of(signing.publicPem()), ManifestVerifier.Demand.REQUIRED));
-        var recipients = new Recipients(List.of(key.publicKey(), PrivateKeys.generate().publicKey()));
+        var recipients =
+                new Recipients(List.of(key.publicKey(), PrivateKeys.generate().publicKey()));
         var mirror = Mirror.ofNode(
-                written.store, copy.log, new ObjectEncoding(Compression.GZIP, Optional.of(recipients)), signing.signer());
+                written.store,
+                copy.log,
+                new ObjectEncoding(Compression.GZIP, Optional.of(recipients)),
+                signing.signer());
 
         LogCopy.Result first = mirror.copyChanges(LogCopy.Result.NONE);
         written.timeline(0, 100, 3);
@@ -144,7 +148,10 @@ class ChangeLogTest {
         var copy = new WrittenLog(directory.resolve("copy"));
         var mirror = Mirror.of(written.log, copy.log, new CopySignature.Refuse(), _ -> false, true);
 
-        assertThat(mirror.copyChanges(LogCopy.Result.NONE).problems()).singleElement().asString().contains("not encrypted");
+        assertThat(mirror.copyChanges(LogCopy.Result.NONE).problems())
+                .singleElement()
+                .asString()
+                .contains("not encrypted");
         assertThat(copy.log.list()).extracting(ListedSegment::id).containsExactly(empty.id());
     }
 

@@ -74,7 +74,8 @@ class LogIndexTest {
         new SuspectMark(second, "a", "b").write(written.store);
 
         assertThat(written.resolve(400).backup().key()).isEqualTo(first);
-        assertThat(written.resolve(400).warnings()).containsExactly("passed over " + second + ", which is suspect: " + SuspectMark.REASON);
+        assertThat(written.resolve(400).warnings())
+                .containsExactly("passed over " + second + ", which is suspect: " + SuspectMark.REASON);
         assertThat(written.resolve(200).warnings()).isEmpty();
     }
 
@@ -213,7 +214,8 @@ class LogIndexTest {
                                 entries,
                                 at(600),
                                 Optional.empty(),
-                                new DeletionConfirmation.TwoPasses(Candidates.NONE), List.of())
+                                new DeletionConfirmation.TwoPasses(Candidates.NONE),
+                                List.of())
                         .decisions())
                 .filteredOn(each -> each.decision() instanceof Decision.Keep)
                 .extracting(each -> each.entry().key())

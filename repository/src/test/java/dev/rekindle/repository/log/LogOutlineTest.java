@@ -97,7 +97,8 @@ class LogOutlineTest {
 
         @Override
         public ObjectPage list(ObjectPrefix prefix, PageToken token) {
-            return page(skips || token.skipsTo().isEmpty() ? number(token.skipsTo().orElse(token.value())) + 1 : 0);
+            return page(
+                    skips || token.skipsTo().isEmpty() ? number(token.skipsTo().orElse(token.value())) + 1 : 0);
         }
 
         private ObjectPage page(long first) {
@@ -114,7 +115,10 @@ class LogOutlineTest {
                             Instant.EPOCH))
                     .toList();
             return new ObjectPage(
-                    page, page.size() < 1000 ? Optional.empty() : Optional.of(new PageToken(page.getLast().key().value())));
+                    page,
+                    page.size() < 1000
+                            ? Optional.empty()
+                            : Optional.of(new PageToken(page.getLast().key().value())));
         }
 
         @Override

@@ -1,39 +1,39 @@
 package dev.rekindle.repository.log;
 
-import dev.rekindle.repository.BackupKeys;
-import dev.rekindle.repository.catalogue.StoredHistory;
-import dev.rekindle.repository.mirror.Mirror;
-import dev.rekindle.repository.copy.CopySignature;
-import dev.rekindle.repository.select.RefusalException;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.rekindle.repository.encoding.Sha256;
-import java.time.Instant;
-import dev.rekindle.repository.manifest.ManifestVerifier;
-import dev.rekindle.repository.select.Repository;
-import dev.rekindle.repository.history.HistoryRecord;
-import dev.rekindle.objectstore.ObjectPrefix;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.List;
-import java.util.Optional;
-import dev.rekindle.repository.mirror.DirectoryMirror;
-import java.nio.file.Path;
-import dev.rekindle.objectstore.ObjectKey;
-import java.util.Set;
-import org.junit.jupiter.params.provider.ValueSource;
-import dev.rekindle.repository.catalogue.CatalogueEntry;
-import dev.rekindle.repository.manifest.TestKey;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Files;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rekindle.repository.log.LogCopy.Problem;
-import dev.rekindle.repository.manifest.ManifestVerifier.Demand;
-import dev.rekindle.repository.select.Selector;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.StoredBackups;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
+import dev.rekindle.repository.catalogue.StoredHistory;
+import dev.rekindle.repository.copy.CopySignature;
+import dev.rekindle.repository.encoding.Sha256;
+import dev.rekindle.repository.history.HistoryRecord;
+import dev.rekindle.repository.log.LogCopy.Problem;
+import dev.rekindle.repository.manifest.ManifestVerifier;
+import dev.rekindle.repository.manifest.ManifestVerifier.Demand;
+import dev.rekindle.repository.manifest.TestKey;
+import dev.rekindle.repository.mirror.DirectoryMirror;
+import dev.rekindle.repository.mirror.Mirror;
+import dev.rekindle.repository.select.RefusalException;
+import dev.rekindle.repository.select.Repository;
+import dev.rekindle.repository.select.Selector;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MirrorTest {
     private static final CopySignature UNSIGNED = new CopySignature.Refuse();
@@ -66,7 +66,11 @@ class MirrorTest {
         var accepted = HistoryRecord.accepted(result.latest().observation().orElseThrow());
         StoredHistory.publish(source.store, ObjectPrefix.ROOT, accepted, Optional.empty());
         assertThat(copy().copied()).isEmpty();
-        assertThat(repository(target).resolve(Selector.LATEST, Set.of()).backup().key()).isEqualTo(emptied);
+        assertThat(repository(target)
+                        .resolve(Selector.LATEST, Set.of())
+                        .backup()
+                        .key())
+                .isEqualTo(emptied);
     }
 
     @Test
@@ -103,7 +107,8 @@ class MirrorTest {
         assertThat(copy().log().orElseThrow().segments()).isOne();
 
         target.timeline(0, 100, 6); // backdates the files
-        assertThat(Mirror.applyWindow(target.index(), WrittenLog.at(360), Duration.ofMinutes(1))).isEmpty();
+        assertThat(Mirror.applyWindow(target.index(), WrittenLog.at(360), Duration.ofMinutes(1)))
+                .isEmpty();
         assertThat(target.log.list()).hasSize(3);
         assertThat(copy().log().orElseThrow().segments()).isZero();
     }
@@ -134,14 +139,17 @@ class MirrorTest {
         Files.write(segment, bytes);
 
         assertThat(copy().failed()).containsOnlyKeys(damaged);
-        assertThat(target.index().window().ranges()).extracting(RestoreWindow.Range::firstRevision).containsExactly(101L, 119L);
+        assertThat(target.index().window().ranges())
+                .extracting(RestoreWindow.Range::firstRevision)
+                .containsExactly(101L, 119L);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void signsNoForeignSegment(boolean acceptsUnsigned) throws IOException {
         TestKey key = TestKey.in(directory, "key");
-        var verifier = Optional.of(ManifestVerifier.of(List.of(key.publicPem()), Demand.IF_PRESENT)).filter(_ -> acceptsUnsigned);
+        var verifier = Optional.of(ManifestVerifier.of(List.of(key.publicPem()), Demand.IF_PRESENT))
+                .filter(_ -> acceptsUnsigned);
         source.timeline(0, 100, 2);
         StoredSegment own = source.log.header(source.log.list().getFirst());
         var mirror = Mirror.of(
@@ -155,7 +163,8 @@ class MirrorTest {
 
         assertThat(later.problems()).extracting(Problem::kind).containsExactly(Problem.Kind.UNTRUSTED);
         assertThat(target.log.list()).hasSize(1);
-        assertThat(target.log.file(target.log.list().getFirst()).isSignedBy(key.signer())).isTrue();
+        assertThat(target.log.file(target.log.list().getFirst()).isSignedBy(key.signer()))
+                .isTrue();
     }
 
     @Test
@@ -163,7 +172,8 @@ class MirrorTest {
         TestKey key = TestKey.in(directory, "key");
         var signed = HistoryRecord.undone(WrittenLog.at(0), "aa");
         StoredHistory.publish(source.store, ObjectPrefix.ROOT, signed, Optional.of(key.signer()));
-        StoredHistory.publish(source.store, ObjectPrefix.ROOT, HistoryRecord.undone(WrittenLog.at(0), "bb"), Optional.empty());
+        StoredHistory.publish(
+                source.store, ObjectPrefix.ROOT, HistoryRecord.undone(WrittenLog.at(0), "bb"), Optional.empty());
         var lenient = ManifestVerifier.of(List.of(key.publicPem()), Demand.IF_PRESENT);
 
         assertThat(trusted(new CopySignature.Replace(lenient, key.signer()))).containsExactly(signed);

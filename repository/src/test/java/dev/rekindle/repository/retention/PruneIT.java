@@ -108,7 +108,12 @@ class PruneIT {
                     .as("after %d deletes the catalogue names what is left", done)
                     .isInstanceOf(ManifestWithoutObject.class);
             RetentionPlan second = RetentionPlan.of(
-                    NEWEST, read().entries(), now, Optional.empty(), new DeletionConfirmation.TwoPasses(before), List.of());
+                    NEWEST,
+                    read().entries(),
+                    now,
+                    Optional.empty(),
+                    new DeletionConfirmation.TwoPasses(before),
+                    List.of());
             assertThat(second.deletions()).hasSize(2);
             new Prune(store, pruned -> {}).run(second);
             assertThat(keys()).containsExactlyInAnyOrder(newest.object(), newest.manifest(), newest.signature());
@@ -274,7 +279,8 @@ class PruneIT {
     }
 
     private RetentionPlan plan() throws IOException {
-        return RetentionPlan.of(NEWEST, read().entries(), now, Optional.empty(), new DeletionConfirmation.SinglePass(), List.of());
+        return RetentionPlan.of(
+                NEWEST, read().entries(), now, Optional.empty(), new DeletionConfirmation.SinglePass(), List.of());
     }
 
     private Catalogue read() throws IOException {

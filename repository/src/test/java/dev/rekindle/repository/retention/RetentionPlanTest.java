@@ -187,7 +187,8 @@ class RetentionPlanTest {
                 backups("11-20T02:00 11-21T02:00 11-22T02:00"),
                 NOW,
                 Optional.of(skew),
-                new DeletionConfirmation.SinglePass(), List.of());
+                new DeletionConfirmation.SinglePass(),
+                List.of());
 
         assertThat(plan.deletions()).hasSize(deletions);
     }
@@ -250,14 +251,16 @@ class RetentionPlanTest {
                 backups("11-20T02:00 11-21T02:00"),
                 NOW,
                 Optional.empty(),
-                new DeletionConfirmation.TwoPasses(Candidates.NONE), List.of());
+                new DeletionConfirmation.TwoPasses(Candidates.NONE),
+                List.of());
 
         RetentionPlan second = RetentionPlan.of(
                 policy,
                 backups("11-20T02:00 11-21T02:00 11-22T02:00"),
                 NOW,
                 Optional.empty(),
-                new DeletionConfirmation.TwoPasses(first.candidates()), List.of());
+                new DeletionConfirmation.TwoPasses(first.candidates()),
+                List.of());
 
         assertThat(first.deletions()).isEmpty();
         assertThat(first.decisions().getLast().decision()).isEqualTo(new Decision.Candidate("no rule keeps it"));
@@ -277,7 +280,8 @@ class RetentionPlanTest {
                 backups,
                 NOW.minusSeconds(1),
                 Optional.empty(),
-                new DeletionConfirmation.TwoPasses(ofTheFuture), List.of());
+                new DeletionConfirmation.TwoPasses(ofTheFuture),
+                List.of());
 
         assertThat(plan.deletions()).isEmpty();
     }
@@ -294,7 +298,8 @@ class RetentionPlanTest {
                 List.of(rest, backups.getLast()),
                 NOW,
                 Optional.empty(),
-                new DeletionConfirmation.TwoPasses(before), List.of());
+                new DeletionConfirmation.TwoPasses(before),
+                List.of());
 
         assertThat(plan.deletions()).extracting(PlannedEntry::entry).containsExactly(rest);
     }
@@ -435,7 +440,8 @@ class RetentionPlanTest {
     }
 
     private static RetentionPlan onePass(RetentionPolicy policy, List<CatalogueEntry> entries) {
-        return RetentionPlan.of(policy, entries, NOW, Optional.empty(), new DeletionConfirmation.SinglePass(), List.of());
+        return RetentionPlan.of(
+                policy, entries, NOW, Optional.empty(), new DeletionConfirmation.SinglePass(), List.of());
     }
 
     private static Decision decision(RetentionPlan plan, CatalogueEntry entry) {

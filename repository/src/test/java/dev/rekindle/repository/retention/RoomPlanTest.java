@@ -57,7 +57,8 @@ class RoomPlanTest {
     void keepsLastBackupBeforeRegression() {
         var restored = List.of(backup(1, 2), backup(2, 1), backup(3, 900));
 
-        assertThat(ages(RetentionPlan.forRoom(YIELDING, restored, NOW, 1, Optional.empty(), List.of(), Set.of()))).containsExactly(2);
+        assertThat(ages(RetentionPlan.forRoom(YIELDING, restored, NOW, 1, Optional.empty(), List.of(), Set.of())))
+                .containsExactly(2);
     }
 
     @Test

@@ -60,7 +60,8 @@ final class Evidence {
 
     Evidence(List<Item> items) {
         this.items = items;
-        this.records = items.stream().filter(item -> item.isRecord() && item.isValid()).toList();
+        this.records =
+                items.stream().filter(item -> item.isRecord() && item.isValid()).toList();
         var timelines = new TreeMap<String, List<Item>>();
         for (Item item : items) {
             if (!item.isRecord() && item.condition() != Condition.UNTRUSTED) {
@@ -69,7 +70,9 @@ final class Evidence {
             if (item.isValid() && item.isBackup()) {
                 restorable.addAll(points(item));
             } else if (item.isValid() && item.isSegment()) {
-                timelines.computeIfAbsent(item.directory() + item.name(), _ -> new ArrayList<>()).add(item);
+                timelines
+                        .computeIfAbsent(item.directory() + item.name(), _ -> new ArrayList<>())
+                        .add(item);
             }
         }
         for (List<Item> timeline : timelines.values()) {
@@ -102,7 +105,8 @@ final class Evidence {
                 .mapToLong(Point::revision)
                 .min()
                 .orElse(Long.MAX_VALUE);
-        List<Point> reached = run.stream().filter(each -> each.revision() >= base).toList();
+        List<Point> reached =
+                run.stream().filter(each -> each.revision() >= base).toList();
         if (!reached.isEmpty()) {
             restorable.addAll(reached);
             ranges.add(new Range(reached.getFirst(), last));
@@ -115,13 +119,15 @@ final class Evidence {
 
     /** Returns whether a step of the clock has put stored times out of order. Nothing else orders two lives. */
     boolean isOutOfOrder() {
-        List<Moment> all = Stream.concat(seen.stream().map(Point::moment), records.stream().map(Item::first))
+        List<Moment> all = Stream.concat(
+                        seen.stream().map(Point::moment), records.stream().map(Item::first))
                 .distinct()
                 .sorted(Comparator.comparingLong(Moment::time))
                 .toList();
         for (int i = 1; i < all.size(); i++) {
             // A backup takes a second.
-            if (all.get(i).clock() - all.get(i - 1).clock() < Math.min(2, all.get(i).time() - all.get(i - 1).time())) {
+            if (all.get(i).clock() - all.get(i - 1).clock()
+                    < Math.min(2, all.get(i).time() - all.get(i - 1).time())) {
                 return true;
             }
         }
@@ -131,12 +137,17 @@ final class Evidence {
     boolean hasSeveralTimelinesAt(long revision) {
         var timelines = new HashMap<String, String>();
         return items.stream()
-                .filter(item -> item.isSegment() && item.first().state().revision() <= revision && revision <= item.end().revision())
-                .anyMatch(item -> !timelines.computeIfAbsent(item.directory(), _ -> item.name()).equals(item.name()));
+                .filter(item -> item.isSegment()
+                        && item.first().state().revision() <= revision
+                        && revision <= item.end().revision())
+                .anyMatch(item -> !timelines
+                        .computeIfAbsent(item.directory(), _ -> item.name())
+                        .equals(item.name()));
     }
 
     boolean isKnownUndone(Life life) {
-        return records.stream().anyMatch(each -> each.type() == Type.UNDONE && each.life().equals(life));
+        return records.stream()
+                .anyMatch(each -> each.type() == Type.UNDONE && each.life().equals(life));
     }
 
     /** Returns when a record last declared a point's life intended, up to that point. */
@@ -158,7 +169,10 @@ final class Evidence {
      * the old revision unobserved looks like the old one.
      */
     Optional<Point> visiblePredecessor(Life life) {
-        Point first = seen.stream().filter(each -> each.life().equals(life)).findFirst().orElseThrow();
+        Point first = seen.stream()
+                .filter(each -> each.life().equals(life))
+                .findFirst()
+                .orElseThrow();
         return others(life)
                 .filter(each -> each.time() < first.time())
                 .max(Comparator.comparingLong(Point::time))
@@ -169,25 +183,32 @@ final class Evidence {
     /** A record names a cluster ID and a revision. If nothing else is left of its life, it fits a later one with both. */
     private boolean inheritsRecord(Point first) {
         return records.stream()
-                .filter(each -> !each.life().equals(first.life()) && each.first().time() < first.time())
+                .filter(each ->
+                        !each.life().equals(first.life()) && each.first().time() < first.time())
                 .filter(each -> each.life().clusterId().equals(first.life().clusterId()))
                 .filter(each -> each.end().revision() <= first.revision())
                 .anyMatch(each -> seen.stream()
-                        .noneMatch(own -> own.life().equals(each.life()) && own.time() >= each.first().time()));
+                        .noneMatch(own -> own.life().equals(each.life())
+                                && own.time() >= each.first().time()));
     }
 
     /** Returns whether no other life competes with a point: all earlier ones are explained by a record, or were overtaken. */
     boolean isBeyondDoubt(Point point, Question question) {
         long since = intendedSince(point).orElse(Long.MIN_VALUE);
-        List<Point> own = seen.stream().filter(each -> each.life().equals(point.life())).toList();
+        List<Point> own =
+                seen.stream().filter(each -> each.life().equals(point.life())).toList();
         Point first = own.getFirst();
         long until = question.isPoint() ? own.getLast().time() : point.time();
-        boolean newCluster = others(point.life()).noneMatch(each -> each.life().clusterId().equals(point.life().clusterId()));
-        Set<String> begun =
-                seen.stream().filter(each -> each.time() <= until).map(each -> each.item().name()).collect(Collectors.toSet());
+        boolean newCluster = others(point.life())
+                .noneMatch(each -> each.life().clusterId().equals(point.life().clusterId()));
+        Set<String> begun = seen.stream()
+                .filter(each -> each.time() <= until)
+                .map(each -> each.item().name())
+                .collect(Collectors.toSet());
         return others(point.life())
                 .filter(each -> each.time() >= since)
-                .filter(each -> begun.contains(each.item().name()) || each.life().origin() == Origin.SECOND)
+                .filter(each ->
+                        begun.contains(each.item().name()) || each.life().origin() == Origin.SECOND)
                 .allMatch(each -> newCluster && each.time() < first.time() && each.revision() <= first.revision());
     }
 }

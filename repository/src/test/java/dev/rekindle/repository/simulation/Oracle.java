@@ -67,11 +67,13 @@ public final class Oracle {
         return logged.isPresent()
                 && store.items.stream()
                         .filter(item -> item.name().equals(base) && !item.life().equals(logged.get()))
-                        .anyMatch(item -> item.life().clusterId().equals(logged.get().clusterId()))
+                        .anyMatch(item ->
+                                item.life().clusterId().equals(logged.get().clusterId()))
                 && (outOfOrder
                         || covering(new Question(Kind.REVISION, answer.revision()))
                                 .map(range -> range.from().item())
-                                .noneMatch(own -> own.name().equals(answer.source()) && own.directory().equals(answer.directory())));
+                                .noneMatch(own -> own.name().equals(answer.source())
+                                        && own.directory().equals(answer.directory())));
     }
 
     private Stream<Point> sourceOf(Restored answer) {
@@ -88,7 +90,9 @@ public final class Oracle {
             require(answer.clock() <= question.value(), "the named time is not after the one asked for");
         }
         if (store.isKnownUndone(state.life())) {
-            require(question.isPoint() && !isOperator(program) && answer.mentions("undone"), "an undone state is not taken");
+            require(
+                    question.isPoint() && !isOperator(program) && answer.mentions("undone"),
+                    "an undone state is not taken");
         }
         if (outOfOrder) {
             // A record overrules whatever is dated before it.
@@ -111,7 +115,9 @@ public final class Oracle {
         }
         Outcome outcome = question.kind() == Kind.REVISION ? Outcome.EXACT : judgeAge(question, answer, state, point);
         // A later backup of the same state may have been accepted.
-        Point last = store.seen.stream().filter(each -> each.moment().state().equals(state)).reduce(point, (_, later) -> later);
+        Point last = store.seen.stream()
+                .filter(each -> each.moment().state().equals(state))
+                .reduce(point, (_, later) -> later);
         return isUnwanted(point) && isUnwanted(last) ? judgeUnwanted(question, program, answer, point) : outcome;
     }
 
@@ -119,12 +125,15 @@ public final class Oracle {
         Life other = range.from().life();
         return question.kind() == Kind.TIME
                 ? (other.origin() == Origin.SECOND) != (state.life().origin() == Origin.SECOND)
-                : !Objects.requireNonNull(model.statesOf(other).get(state.revision())).keys().equals(state.keys());
+                : !Objects.requireNonNull(model.statesOf(other).get(state.revision()))
+                        .keys()
+                        .equals(state.keys());
     }
 
     private Outcome judgeAge(Question question, Restored answer, State state, Point point) {
         boolean exact = question.kind() == Kind.TIME
-                && model.statesAt(question.value()).stream().anyMatch(each -> each.keys().equals(state.keys()));
+                && model.statesAt(question.value()).stream()
+                        .anyMatch(each -> each.keys().equals(state.keys()));
         if (exact) {
             return Outcome.EXACT;
         }
@@ -135,7 +144,9 @@ public final class Oracle {
         require(newer.isEmpty(), "the state is the newest restorable", newer.map(Point::moment));
         if (question.kind() == Kind.TIME) {
             require(
-                    sourceOf(answer).anyMatch(each -> each.clock() <= question.value() && each.revision() >= state.revision())
+                    sourceOf(answer)
+                                    .anyMatch(each ->
+                                            each.clock() <= question.value() && each.revision() >= state.revision())
                             || answer.mentions("revision " + state.revision()),
                     "the state has no later write");
             if (answer.mentions("revision " + state.revision())) {
@@ -143,7 +154,9 @@ public final class Oracle {
             }
             // This life had the state before and after the time, and another one served in between or beside it.
             require(
-                    sourceOf(answer).anyMatch(each -> each.clock() >= question.value() && each.revision() == state.revision())
+                    sourceOf(answer)
+                                    .anyMatch(each ->
+                                            each.clock() >= question.value() && each.revision() == state.revision())
                             || model.statesAt(question.value()).isEmpty(),
                     "an earlier state is named as such");
             return Outcome.EXEMPT_UNOBSERVED;
@@ -164,7 +177,9 @@ public final class Oracle {
                 .mapToLong(Point::clock)
                 .reduce(answer.clock(), Math::max);
         for (Item item : store.items) {
-            if (item.isBackup() && item.first().clock() < question.value() && item.first().clock() > lastShown
+            if (item.isBackup()
+                    && item.first().clock() < question.value()
+                    && item.first().clock() > lastShown
                     && isNewer(new Point(item, item.first()), state, point)) {
                 require(
                         answer.mentions(item) || answer.mentions("more that are newer"),
@@ -173,7 +188,9 @@ public final class Oracle {
             }
         }
         if (store.seen.stream()
-                .anyMatch(each -> each.item().isSegment() && each.life().equals(state.life()) && each.revision() > state.revision())) {
+                .anyMatch(each -> each.item().isSegment()
+                        && each.life().equals(state.life())
+                        && each.revision() > state.revision())) {
             require(
                     question.kind() == Kind.END ? !answer.warnings().isEmpty() : answer.namesNewerChanges(),
                     "newer changes in the log are named");
@@ -217,7 +234,9 @@ public final class Oracle {
         }
         Point point = due.get();
         require(
-                point.life().origin() == Origin.SECOND || isContested(question, point) || !store.isBeyondDoubt(point, question),
+                point.life().origin() == Origin.SECOND
+                        || isContested(question, point)
+                        || !store.isBeyondDoubt(point, question),
                 "a state beyond doubt is not refused",
                 point.moment());
         return Outcome.REFUSED_IN_DOUBT;
@@ -230,9 +249,10 @@ public final class Oracle {
             case BEFORE -> eligible(question);
             case TIME -> fallsBack || covering(question).findAny().isPresent() ? eligible(question) : Stream.empty();
             case END -> fallsBack || isEndRestorable() ? eligible(question) : Stream.empty();
-            case REVISION -> Stream.concat(
-                    covering(question).map(Evidence.Range::from),
-                    store.restorable.stream().filter(each -> each.revision() == question.value()));
+            case REVISION ->
+                Stream.concat(
+                        covering(question).map(Evidence.Range::from),
+                        store.restorable.stream().filter(each -> each.revision() == question.value()));
         };
         Comparator<Point> order = Comparator.comparingLong(Point::time);
         return points.filter(each -> !store.isKnownUndone(each.life()))
@@ -257,7 +277,8 @@ public final class Oracle {
         }
         return question.kind() != Kind.REVISION
                 && store.others(point.life())
-                        .filter(each -> question.kind() != Kind.BEFORE || (each.item().isBackup() && each.item().hidesDamage()))
+                        .filter(each -> question.kind() != Kind.BEFORE
+                                || (each.item().isBackup() && each.item().hidesDamage()))
                         .anyMatch(each -> each.time() >= point.time() && each.clock() <= question.value());
     }
 
@@ -267,7 +288,11 @@ public final class Oracle {
                 .filter(Item::isSegment)
                 .sorted(Comparator.comparing(Item::name).thenComparingLong(Item::sequence))
                 .forEach(segment -> ends.put(segment.directory(), segment));
-        return !ends.isEmpty() && store.ranges.stream().map(range -> range.to().item()).toList().containsAll(ends.values());
+        return !ends.isEmpty()
+                && store.ranges.stream()
+                        .map(range -> range.to().item())
+                        .toList()
+                        .containsAll(ends.values());
     }
 
     private Stream<Evidence.Range> covering(Question question) {
@@ -291,7 +316,9 @@ public final class Oracle {
         if (outOfOrder || store.items.stream().anyMatch(item -> item.isBackup() && item.hidesDamage())) {
             return;
         }
-        var backups = new Evidence(store.items.stream().filter(item -> item.isValid() && !item.isSegment()).toList());
+        var backups = new Evidence(store.items.stream()
+                .filter(item -> item.isValid() && !item.isSegment())
+                .toList());
         for (Point backup : backups.restorable.reversed()) {
             if (store.isKnownUndone(backup.life())) {
                 continue;
@@ -300,7 +327,8 @@ public final class Oracle {
                 require(left.contains(backup.item()), property, backup.item().name());
                 break;
             }
-            if (model.isUndone(backup.life()) || backups.visiblePredecessor(backup.life()).isEmpty()) {
+            if (model.isUndone(backup.life())
+                    || backups.visiblePredecessor(backup.life()).isEmpty()) {
                 break;
             }
         }

@@ -22,8 +22,8 @@ public record Scenario(int nodes, boolean signed, List<Event> events) {
     /** Ed25519 costs many times more than all the rest. */
     private static final int SIGNED_ONE_IN = 100;
 
-    private static final List<Kind> ROUTINE = List.of(
-            Kind.WRITE, Kind.WRITE, Kind.WRITE, Kind.WRITE, Kind.BACKUP, Kind.BACKUP, Kind.BACKUP, Kind.WAIT);
+    private static final List<Kind> ROUTINE =
+            List.of(Kind.WRITE, Kind.WRITE, Kind.WRITE, Kind.WRITE, Kind.BACKUP, Kind.BACKUP, Kind.BACKUP, Kind.WAIT);
 
     /** Generates a history. Each has few kinds of trouble, or nearly all would end in a refusal. */
     public static Scenario generate(long seed) {
@@ -68,10 +68,16 @@ public record Scenario(int nodes, boolean signed, List<Event> events) {
         var options = EnumSet.noneOf(Option.class);
         for (Option option : Option.values()) {
             int percent = switch (option) {
-                case SECOND -> second && Set.of(Kind.WRITE, Kind.BACKUP, Kind.RECORD, Kind.PAUSE).contains(kind) ? 40 : 0;
+                case SECOND ->
+                    second
+                                    && Set.of(Kind.WRITE, Kind.BACKUP, Kind.RECORD, Kind.PAUSE)
+                                            .contains(kind)
+                            ? 40
+                            : 0;
                 case RECORDED, BUMP -> kind == Kind.RESTORE ? 60 : 0;
                 case NEW_ID -> kind == Kind.RESTORE ? 70 : kind == Kind.EMPTY ? 20 : 0;
-                case NO_BASE -> Set.of(Kind.RECORD, Kind.RESTORE, Kind.UNDO, Kind.EMPTY).contains(kind) ? 15 : 0;
+                case NO_BASE ->
+                    Set.of(Kind.RECORD, Kind.RESTORE, Kind.UNDO, Kind.EMPTY).contains(kind) ? 15 : 0;
                 case MANIFEST -> kind == Kind.CUT || kind == Kind.DELETE ? 40 : 0;
                 case MARKED -> kind == Kind.DAMAGE ? 20 : 0;
             };
@@ -138,7 +144,8 @@ public record Scenario(int nodes, boolean signed, List<Event> events) {
 
     @Override
     public String toString() {
-        return nodes + (signed ? " signed: " : ": ")
+        return nodes
+                + (signed ? " signed: " : ": ")
                 + events.stream().map(Event::toString).collect(Collectors.joining(", "));
     }
 }

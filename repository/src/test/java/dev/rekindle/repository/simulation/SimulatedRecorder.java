@@ -39,7 +39,11 @@ final class SimulatedRecorder {
     private Optional<Item> last;
 
     SimulatedRecorder(
-            Model model, SimulatedStore store, String directory, boolean ofSecond, NavigableMap<SegmentId, StoredSegment> sealed) {
+            Model model,
+            SimulatedStore store,
+            String directory,
+            boolean ofSecond,
+            NavigableMap<SegmentId, StoredSegment> sealed) {
         this.model = model;
         this.store = store;
         this.directory = directory;
@@ -67,7 +71,9 @@ final class SimulatedRecorder {
             marks.clear();
         }
         if (marks.isEmpty() || now.clock() > marks.getLast().clock()) {
-            if (marks.size() > 1 && marks.get(marks.size() - 2).state().revision() == now.state().revision()) {
+            if (marks.size() > 1
+                    && marks.get(marks.size() - 2).state().revision()
+                            == now.state().revision()) {
                 marks.removeLast();
             }
             marks.add(now);
@@ -83,7 +89,8 @@ final class SimulatedRecorder {
         State start = last.map(Item::end).orElse(marks.getFirst().state());
         var revisions = new ArrayList<LoggedRevision>();
         State before = start;
-        for (State state : model.statesOf(end.life()).tailMap(start.revision(), false).values()) {
+        for (State state :
+                model.statesOf(end.life()).tailMap(start.revision(), false).values()) {
             String row = Rows.between(before.keys(), state.keys());
             revisions.add(new LoggedRevision(
                     state.revision(), List.of(new Change(row.endsWith("="), ByteString.copyFromUtf8(row)))));
@@ -91,7 +98,8 @@ final class SimulatedRecorder {
         }
         SegmentId id = last.map(item -> idOf(item).next())
                 .orElseGet(() -> SegmentId.first(
-                        instant(marks.getFirst().clock()), Optional.ofNullable(sealed.lastEntry()).map(Map.Entry::getKey)));
+                        instant(marks.getFirst().clock()),
+                        Optional.ofNullable(sealed.lastEntry()).map(Map.Entry::getKey)));
         var header = new SegmentHeader(
                 id,
                 last.map(item -> sealed.get(idOf(item))).map(StoredSegment::sha256),
@@ -101,13 +109,19 @@ final class SimulatedRecorder {
                 start.revision(),
                 end.revision(),
                 marks.stream()
-                        .map(mark -> new TimeMark(instant(mark.clock()), instant(mark.clock()), mark.state().revision(), 0, 0))
+                        .map(mark -> new TimeMark(
+                                instant(mark.clock()),
+                                instant(mark.clock()),
+                                mark.state().revision(),
+                                0,
+                                0))
                         .toList(),
                 List.of(),
                 List.of(),
                 List.of());
         SegmentFile file = SegmentFile.seal(header, revisions, ObjectEncoding.PLAIN, store.signing.signer());
-        var item = new Item(Type.SEGMENT, directory, id.timeline(), id.sequence(), List.copyOf(marks), end, Condition.VALID);
+        var item = new Item(
+                Type.SEGMENT, directory, id.timeline(), id.sequence(), List.copyOf(marks), end, Condition.VALID);
         store.append(file, item);
         sealed.put(id, file.stored());
         last = Optional.of(item);

@@ -79,8 +79,22 @@ final class SimulatedStore {
                         Manifest.FORMAT,
                         Manifest.StoredBytes.of(objects.put(keys.object(), snapshot), Sha256.hexOf(snapshot)),
                         new Manifest.Content(
-                                state.revision(), state.revision(), none, none, Optional.empty(), "0", 0, none, 4096,
-                                Optional.empty(), Optional.empty(), Optional.empty(), List.of(), List.of(), false, 0),
+                                state.revision(),
+                                state.revision(),
+                                none,
+                                none,
+                                Optional.empty(),
+                                "0",
+                                0,
+                                none,
+                                4096,
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                List.of(),
+                                List.of(),
+                                false,
+                                0),
                         new Manifest.Source(state.life().clusterId(), "1", "m", "e", "3.6.0", 1, "agreed", List.of()),
                         Manifest.Subject.NONE,
                         new Manifest.Times(time, time.plusSeconds(1), 1000),
@@ -88,9 +102,16 @@ final class SimulatedStore {
                 .withControlPlane(Optional.of(directory)
                         .filter(node -> !node.isEmpty())
                         .map(node -> new ControlPlane(
-                                "kubeadm", Optional.empty(), node, Optional.empty(), Optional.empty(), Optional.empty())));
+                                "kubeadm",
+                                Optional.empty(),
+                                node,
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty())));
         byte[] json = ManifestJson.write(manifest);
-        signing.signer().ifPresent(signer -> objects.put(keys.signature(), signer.sign(json).write()));
+        signing.signer()
+                .ifPresent(signer ->
+                        objects.put(keys.signature(), signer.sign(json).write()));
         objects.put(keys.manifest(), json);
         Item item = Item.of(Type.BACKUP, directory, keys.object().value(), moment);
         written.put(item.name(), item);
@@ -107,8 +128,10 @@ final class SimulatedStore {
                 type != Type.ACCEPTED && state.life().hasOwnClusterId(),
                 Optional.empty());
         StoredHistory.publish(objects, new ObjectPrefix(directory), record, signing.signer());
-        for (StoredObject object : objects.list(BackupKeys.historyOf(new ObjectPrefix(directory))).objects()) {
-            written.putIfAbsent(object.key().value(), Item.of(type, directory, object.key().value(), moment));
+        for (StoredObject object :
+                objects.list(BackupKeys.historyOf(new ObjectPrefix(directory))).objects()) {
+            written.putIfAbsent(
+                    object.key().value(), Item.of(type, directory, object.key().value(), moment));
         }
     }
 
@@ -131,7 +154,14 @@ final class SimulatedStore {
     void learnFrom(SimulatedStore source) {
         source.written.forEach((key, item) -> written.put(
                 key,
-                new Item(item.type(), item.directory(), item.name(), item.sequence(), item.moments(), item.end(), Condition.VALID)));
+                new Item(
+                        item.type(),
+                        item.directory(),
+                        item.name(),
+                        item.sequence(),
+                        item.moments(),
+                        item.end(),
+                        Condition.VALID)));
     }
 
     /** Returns what is left, in the order of writing. */
@@ -150,7 +180,9 @@ final class SimulatedStore {
     }
 
     List<Item> items(String directory) {
-        return items().stream().filter(item -> item.directory().startsWith(directory)).toList();
+        return items().stream()
+                .filter(item -> item.directory().startsWith(directory))
+                .toList();
     }
 
     boolean hasLostAnything() {
@@ -169,7 +201,8 @@ final class SimulatedStore {
         List<Item> targets = items().reversed().stream()
                 .filter(item -> item.isValid() && (item.isRecord() || event.kind() != Event.Kind.LOSE_RECORD))
                 .toList();
-        if (targets.isEmpty() || (event.kind() == Event.Kind.UNSIGN && signing.verifier().isEmpty())) {
+        if (targets.isEmpty()
+                || (event.kind() == Event.Kind.UNSIGN && signing.verifier().isEmpty())) {
             return;
         }
         Item item = targets.get(event.number() % targets.size());
@@ -183,9 +216,11 @@ final class SimulatedStore {
                 if (item.isBackup()) {
                     objects.remove(manifestOf(item) + ".sig");
                 } else {
-                    objects.alter(key, bytes -> new String(bytes, StandardCharsets.ISO_8859_1)
-                            .replaceFirst("\n[^\n]+", "\n")
-                            .getBytes(StandardCharsets.ISO_8859_1));
+                    objects.alter(
+                            key,
+                            bytes -> new String(bytes, StandardCharsets.ISO_8859_1)
+                                    .replaceFirst("\n[^\n]+", "\n")
+                                    .getBytes(StandardCharsets.ISO_8859_1));
                 }
             }
             default -> objects.remove(key);
@@ -197,7 +232,8 @@ final class SimulatedStore {
         var key = new ObjectKey(keyOf(item));
         // A segment without changes ends with its header.
         boolean hasBody = item.isBackup()
-                || !objects.bytes(key, objects.head(key).orElseThrow().version()).endsWith(ByteString.copyFromUtf8("\n"));
+                || !objects.bytes(key, objects.head(key).orElseThrow().version())
+                        .endsWith(ByteString.copyFromUtf8("\n"));
         objects.alter(key.value(), bytes -> {
             bytes[bytes.length - 1] ^= 1;
             return bytes;

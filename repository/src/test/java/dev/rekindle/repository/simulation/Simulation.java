@@ -64,7 +64,9 @@ final class Simulation {
         this.count = count;
         this.store = new SimulatedStore(() -> instant(time), signing);
         this.copy = new SimulatedStore(() -> instant(time), signing);
-        this.directories = scenario.nodes() == 1 ? List.of("") : List.of("m0/", "m1/", "m2/").subList(0, scenario.nodes());
+        this.directories = scenario.nodes() == 1
+                ? List.of("")
+                : List.of("m0/", "m1/", "m2/").subList(0, scenario.nodes());
     }
 
     /** Plays all events, and then asks for this many of the times and of the revisions. */
@@ -90,12 +92,20 @@ final class Simulation {
         Moment before = model.moment(time, false);
         model.apply(event, time);
         switch (event.kind()) {
-            case RECORD -> recorders.computeIfAbsent(directory + ofSecond, _ -> new SimulatedRecorder(
-                    model, store, directory, ofSecond, sealed.computeIfAbsent(directory, _ -> new TreeMap<>())));
+            case RECORD ->
+                recorders.computeIfAbsent(
+                        directory + ofSecond,
+                        _ -> new SimulatedRecorder(
+                                model,
+                                store,
+                                directory,
+                                ofSecond,
+                                sealed.computeIfAbsent(directory, _ -> new TreeMap<>())));
             case PAUSE -> recorders.remove(directory + ofSecond);
             case RESTORE, UNDO -> note(event, before);
             case BACKUP -> backUp(directory, ofSecond);
-            case ACCEPT -> store.publish(directory, Type.ACCEPTED, backUp(directory, false).first());
+            case ACCEPT ->
+                store.publish(directory, Type.ACCEPTED, backUp(directory, false).first());
             case PRUNE -> prune(Math.max(1, event.number()), before.clock());
             case COPY -> copy(Math.max(1, event.number()), before.clock());
             case EXPIRE -> store.expire(event.number());
@@ -115,7 +125,8 @@ final class Simulation {
             recorder.mark(time + 9);
             // After other events the log of the quiet etcd stays behind.
             if (recorder.startsTimeline()
-                    || Set.of(Event.Kind.WRITE, Event.Kind.WAIT, Event.Kind.RECORD).contains(event.kind())) {
+                    || Set.of(Event.Kind.WRITE, Event.Kind.WAIT, Event.Kind.RECORD)
+                            .contains(event.kind())) {
                 recorder.seal();
             }
         }
@@ -127,7 +138,8 @@ final class Simulation {
             journal.add(new Note(Type.RESTORED, model.moment(time, false), new HashSet<>()));
         } else if (model.isUndone(replaced)
                 && replaced.hasOwnClusterId()
-                && journal.stream().anyMatch(note -> note.moment().state().life().equals(replaced))) {
+                && journal.stream()
+                        .anyMatch(note -> note.moment().state().life().equals(replaced))) {
             journal.add(new Note(Type.UNDONE, before, new HashSet<>()));
         }
     }
@@ -177,7 +189,8 @@ final class Simulation {
                 source.requireLastGoodBackup(copy.items(directory), "a copy has the last good backup");
                 // An earlier copy may have had the shortest window.
                 new StoreCheck(model, copy, count)
-                        .requireRestorable(source.recordedSince(clock - 60L * (first ? minutes : 1)), "a copy has the window");
+                        .requireRestorable(
+                                source.recordedSince(clock - 60L * (first ? minutes : 1)), "a copy has the window");
             }
         }
     }
@@ -186,7 +199,9 @@ final class Simulation {
         CopySignature signature = CopySignature.of(store.signing.verifier(), store.signing.signer());
         List<Item> items = store.items(directory);
         try {
-            new DirectoryMirror(store.open(directory), target, signature, _ -> _ -> {}).run(Instant.MAX).requireComplete();
+            new DirectoryMirror(store.open(directory), target, signature, _ -> _ -> {})
+                    .run(Instant.MAX)
+                    .requireComplete();
             return true;
         } catch (RefusalException e) {
             require(items.stream().noneMatch(item -> item.isBackup() && item.isValid()), "a copy is not refused", e);

@@ -64,7 +64,8 @@ class SimulationTest {
         for (int i = 0; i < histories; i++) {
             Scenario scenario = Scenario.generate(seeds.nextLong());
             play(scenario, SAMPLED_QUESTIONS)
-                    .filter(found -> counts.merge("violated: " + found.property(), 1L, Long::sum) <= MAX_REPORTS_OF_A_PROPERTY)
+                    .filter(found ->
+                            counts.merge("violated: " + found.property(), 1L, Long::sum) <= MAX_REPORTS_OF_A_PROPERTY)
                     .ifPresent(found -> reports.add(shrink(scenario, found)));
         }
         System.out.println(histories + " histories: " + counts);
@@ -78,7 +79,11 @@ class SimulationTest {
                 .containsAll(Stream.of(Oracle.Outcome.values()).map(Enum::name).toList())
                 .contains("refusal TWO_ETCDS", "refusal WENT_BACK", "refusal SEVERAL_TIMELINES", "refusal DAMAGED")
                 .contains("a refusal's advice works", "a listed backup restores", "a listed range restores")
-                .contains("pruned", "a copy has the window", "retention keeps the window", "verify finds a damaged segment");
+                .contains(
+                        "pruned",
+                        "a copy has the window",
+                        "retention keeps the window",
+                        "verify finds a damaged segment");
         assertThat(count(Oracle.Outcome.EXACT))
                 .isGreaterThan(4L * histories)
                 .isGreaterThan(3 * (count(Oracle.Outcome.EXEMPT_CLOCK) + count(Oracle.Outcome.EXEMPT_UNOBSERVED)));
@@ -90,9 +95,11 @@ class SimulationTest {
 
     private String shrink(Scenario scenario, Violation found) {
         String property = play(scenario, ALL_QUESTIONS).orElse(found).property();
-        Scenario shortest = scenario.shrink(simpler ->
-                play(simpler, ALL_QUESTIONS).filter(same -> same.property().equals(property)).isPresent());
-        return shortest + "\n  violates: " + play(shortest, ALL_QUESTIONS).orElse(found).getMessage();
+        Scenario shortest = scenario.shrink(simpler -> play(simpler, ALL_QUESTIONS)
+                .filter(same -> same.property().equals(property))
+                .isPresent());
+        return shortest + "\n  violates: "
+                + play(shortest, ALL_QUESTIONS).orElse(found).getMessage();
     }
 
     private Optional<Violation> play(Scenario scenario, int questions) {
@@ -103,7 +110,9 @@ class SimulationTest {
             return Optional.of(e);
         } catch (IOException | RuntimeException e) {
             return Optional.of(new Violation(
-                    "nothing fails with " + e.getClass().getSimpleName(), e, Stream.of(e.getStackTrace()).limit(6).toList()));
+                    "nothing fails with " + e.getClass().getSimpleName(),
+                    e,
+                    Stream.of(e.getStackTrace()).limit(6).toList()));
         }
     }
 }

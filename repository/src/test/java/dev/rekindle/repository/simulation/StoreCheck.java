@@ -73,7 +73,9 @@ final class StoreCheck {
             questions.add(new Question(Question.Kind.TIME, moments.getLast().clock() + 12));
         }
         Collections.shuffle(moments, random);
-        moments.stream().limit(limit).forEach(each -> questions.add(new Question(Question.Kind.TIME, each.clock() + 5)));
+        moments.stream()
+                .limit(limit)
+                .forEach(each -> questions.add(new Question(Question.Kind.TIME, each.clock() + 5)));
         moments.reversed().stream().limit(limit / 2).forEach(each -> {
             questions.add(new Question(Question.Kind.BEFORE, each.clock() + 5));
             for (int back : limit > 2 ? List.of(0, 1) : List.of(random.nextInt(2))) {
@@ -93,7 +95,10 @@ final class StoreCheck {
                 require(
                         agree(plain, answer) || mayDiffer(question, program, plain, answer),
                         "programs differ only by their rules",
-                        question, program, plain, answer);
+                        question,
+                        program,
+                        plain,
+                        answer);
             }
         }
         checkListing(limit, random);
@@ -105,10 +110,13 @@ final class StoreCheck {
         return switch (program) {
             case RESTORE -> false;
             case RECOVER ->
-                plain instanceof Refused && (question.kind() == Question.Kind.TIME || question.kind() == Question.Kind.END);
+                plain instanceof Refused
+                        && (question.kind() == Question.Kind.TIME || question.kind() == Question.Kind.END);
             case OPERATOR -> refusesPoint;
             case OPERATOR_OWN ->
-                refusesPoint || (plain instanceof Refused refused && Set.of("TWO_ETCDS", "DAMAGED").contains(refused.kind()));
+                refusesPoint
+                        || (plain instanceof Refused refused
+                                && Set.of("TWO_ETCDS", "DAMAGED").contains(refused.kind()));
         };
     }
 
@@ -135,10 +143,17 @@ final class StoreCheck {
         try {
             answer = restore("", selector, rules);
         } catch (RefusalException e) {
-            answer = new Refused(e.kind().name(), String.valueOf(e.getMessage()), e.candidates().size());
+            answer = new Refused(
+                    e.kind().name(),
+                    String.valueOf(e.getMessage()),
+                    e.candidates().size());
             count.accept("refusal " + e.kind());
             for (Candidate offered : e.candidates()) {
-                follow(offered.source().directory(), offered.selector(), offered.revision(), "a refusal's advice works");
+                follow(
+                        offered.source().directory(),
+                        offered.selector(),
+                        offered.revision(),
+                        "a refusal's advice works");
             }
         } catch (LogException e) {
             requireLookalike(e);
@@ -178,19 +193,27 @@ final class StoreCheck {
         count.accept("a build refused the base of another life");
     }
 
-    private boolean dependsOnHiddenDamage(String directory, Selector selector, long revision, RefusalException refusal) {
+    private boolean dependsOnHiddenDamage(
+            String directory, Selector selector, long revision, RefusalException refusal) {
         return store.items(directory).stream()
                 .filter(Item::hidesDamage)
                 .anyMatch(item -> item.isBackup()
                         ? refusal.kind() == RefusalException.Kind.DAMAGED
-                        : selector.equals(at(revision, item.name())) && item.first().state().revision() <= revision);
+                        : selector.equals(at(revision, item.name()))
+                                && item.first().state().revision() <= revision);
     }
 
     /** Restores the first and the last of each timeline's points. */
     void requireRestorable(List<Evidence.Point> points, String property) throws IOException {
-        for (List<Evidence.Point> timeline : points.stream().collect(Collectors.groupingBy(each -> each.item().name())).values()) {
+        for (List<Evidence.Point> timeline : points.stream()
+                .collect(Collectors.groupingBy(each -> each.item().name()))
+                .values()) {
             for (Evidence.Point point : List.of(timeline.getFirst(), timeline.getLast())) {
-                follow(point.item().directory(), at(point.revision(), point.item().name()), point.revision(), property);
+                follow(
+                        point.item().directory(),
+                        at(point.revision(), point.item().name()),
+                        point.revision(),
+                        property);
             }
         }
     }
@@ -202,10 +225,15 @@ final class StoreCheck {
     /** The catalogue and the window are what list, metrics and statuses show, and verify adds the check of the log. */
     private void checkListing(int limit, Random random) throws IOException {
         Catalogue catalogue = open("").catalogue();
-        var verified = new ArrayList<>(catalogue.entries().stream().filter(CatalogueEntry::verified).toList());
+        var verified = new ArrayList<>(
+                catalogue.entries().stream().filter(CatalogueEntry::verified).toList());
         Collections.shuffle(verified, random);
         for (CatalogueEntry entry : verified.subList(0, Math.min(limit / 2, verified.size()))) {
-            follow("", new Selector.Named(entry.key()), entry.observation().orElseThrow().lastRevision(), "a listed backup restores");
+            follow(
+                    "",
+                    new Selector.Named(entry.key()),
+                    entry.observation().orElseThrow().lastRevision(),
+                    "a listed backup restores");
         }
         for (ObjectPrefix directory : catalogue.logs()) {
             LogIndex index = open("").index(directory);
@@ -228,7 +256,9 @@ final class StoreCheck {
     private Restored restore(String directory, Selector selector, Set<Rule> rules) throws IOException {
         Repository repository = open(directory);
         return repository.read(selector, rules, chosen -> {
-            String source = chosen.replay().map(ReplayPlan::timeline).orElse(chosen.backup().key().value());
+            String source = chosen.replay()
+                    .map(ReplayPlan::timeline)
+                    .orElse(chosen.backup().key().value());
             String build = chosen.backup().key() + " " + source + " " + chosen.revision();
             Map<String, String> keys = built.get(build);
             if (keys == null) {
@@ -271,14 +301,16 @@ final class StoreCheck {
     private Map<String, String> build(Repository repository, Chosen chosen) throws IOException {
         StoredObject base = chosen.backup().object().orElseThrow();
         ByteString snapshot = store.objects.bytes(base.key(), base.version());
-        if (!Sha256.hexOf(snapshot.toByteArray()).equals(chosen.manifest().object().sha256())) {
+        if (!Sha256.hexOf(snapshot.toByteArray())
+                .equals(chosen.manifest().object().sha256())) {
             throw LogException.damagedBase(base.key() + " does not have the SHA-256 of its manifest");
         }
         var keys = new TreeMap<String, String>();
         Rows.apply(snapshot.toStringUtf8(), keys);
         if (chosen.replay().isPresent()) {
             ReplayPlan plan = chosen.replay().get();
-            try (SegmentReader segments = repository.log(BackupKeys.directoryOf(base.key())).read(plan.segments())) {
+            try (SegmentReader segments =
+                    repository.log(BackupKeys.directoryOf(base.key())).read(plan.segments())) {
                 replay(segments, plan, keys);
             }
         }

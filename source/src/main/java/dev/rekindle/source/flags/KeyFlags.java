@@ -28,7 +28,8 @@ public final class KeyFlags {
     @Option(
             names = "--verify-key",
             paramLabel = "FILE",
-            description = "Trust only what is signed for this public key (the counterpart of a --sign-key). Can be repeated.")
+            description =
+                    "Trust only what is signed for this public key (the counterpart of a --sign-key). Can be repeated.")
     private List<Path> verifyKeys = List.of();
 
     public Optional<Path> recoveryFile() {
@@ -59,6 +60,7 @@ public final class KeyFlags {
     }
 
     private static String flags(String name, Stream<Path> files) {
-        return files.map(file -> " " + name + " " + ShellWord.quote(file.toString())).collect(Collectors.joining());
+        return files.map(file -> " " + name + " " + ShellWord.quote(file.toString()))
+                .collect(Collectors.joining());
     }
 }

@@ -1,9 +1,9 @@
 package dev.rekindle.source.flags;
 
-import dev.rekindle.source.Place;
-import dev.rekindle.source.Increments;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.repository.select.Selector;
+import dev.rekindle.source.Increments;
+import dev.rekindle.source.Place;
 import dev.rekindle.source.SelectedSnapshot;
 import dev.rekindle.source.Source;
 import dev.rekindle.source.failure.CommandFailedException;
@@ -39,12 +39,16 @@ public final class OtherToolFlags {
             return !withoutManifest;
         }
         return (place.isStored() && !withoutManifest)
-                || ((place.isStored() || place.file().filter(Source::hasManifest).isPresent())
-                        && source.entry().filter(entry -> entry.manifest().isEmpty()).isEmpty());
+                || ((place.isStored()
+                                || place.file().filter(Source::hasManifest).isPresent())
+                        && source.entry()
+                                .filter(entry -> entry.manifest().isEmpty())
+                                .isEmpty());
     }
 
     /** Selects a snapshot of any tool, as far as these flags allow. */
-    public SelectedSnapshot select(Source source, Selector selector) throws IOException, CommandFailedException, RestoreException {
+    public SelectedSnapshot select(Source source, Selector selector)
+            throws IOException, CommandFailedException, RestoreException {
         if (withoutManifest && source.place().isDirectory()) {
             throw ErrorReport.usage(
                             "--without-manifest requires a single object, but " + source.place() + " is a directory",

@@ -36,12 +36,14 @@ public final class PlaceFlags {
     public Place place(String spelling, Optional<String> other) throws IOException, CommandFailedException {
         String either = "pass either --from or " + spelling;
         if (from.isPresent() && other.isPresent()) {
-            throw ErrorReport.usage(spelling + " and --from are mutually exclusive", either).asException();
+            throw ErrorReport.usage(spelling + " and --from are mutually exclusive", either)
+                    .asException();
         }
         Optional<String> text = from.or(() -> other);
         return text.isPresent()
                 ? Place.parse(text.get(), keys.read())
                 : Place.ofRecovery(keys.read())
-                        .orElseThrow(() -> ErrorReport.usage("no backup was named", either + ", or --recovery-file").asException());
+                        .orElseThrow(() -> ErrorReport.usage("no backup was named", either + ", or --recovery-file")
+                                .asException());
     }
 }

@@ -11,7 +11,10 @@ import picocli.CommandLine.Option;
 
 /** The flags that select a state in a directory. */
 public final class PointFlags {
-    @Option(names = "--before", paramLabel = "TIME", description = "The newest full backup that was complete before this time.")
+    @Option(
+            names = "--before",
+            paramLabel = "TIME",
+            description = "The newest full backup that was complete before this time.")
     private Optional<String> before = Optional.empty();
 
     @Option(
@@ -38,7 +41,8 @@ public final class PointFlags {
     /** Returns the point, if one is given, and echoes its time. */
     public Optional<TypedPoint> point(Caller caller) throws CommandFailedException {
         if (before.isPresent() && (at.isPresent() || revision.isPresent())) {
-            throw ErrorReport.usage("--before, --at and --at-revision are mutually exclusive", "pass one of them").asException();
+            throw ErrorReport.usage("--before, --at and --at-revision are mutually exclusive", "pass one of them")
+                    .asException();
         }
         return TypedPoint.parse(at, revision, timeline, caller);
     }
@@ -48,6 +52,7 @@ public final class PointFlags {
         Optional<TypedPoint> point = point(caller);
         return point.isPresent()
                 ? new Selector.At(point.get().toPoint())
-                : new Selector.Latest(TypedPoint.parseTime("--before", before, caller).orElse(Instant.MAX));
+                : new Selector.Latest(
+                        TypedPoint.parseTime("--before", before, caller).orElse(Instant.MAX));
     }
 }

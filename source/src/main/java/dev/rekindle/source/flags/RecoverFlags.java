@@ -30,7 +30,10 @@ public final class RecoverFlags {
                     "A snapshot of any tool, also compressed, or the db of a stopped member. An encrypted backup needs its manifest beside it.")
     private Optional<Path> file = Optional.empty();
 
-    @Option(names = "--latest", paramLabel = "PLACE", description = "The same as --from. Both also take the https URL of a snapshot.")
+    @Option(
+            names = "--latest",
+            paramLabel = "PLACE",
+            description = "The same as --from. Both also take the https URL of a snapshot.")
     private Optional<String> latest = Optional.empty();
 
     @Mixin
@@ -50,17 +53,21 @@ public final class RecoverFlags {
     public Source source(Caller caller) throws IOException, CommandFailedException {
         Place place = place();
         try (var named = new Source(place, caller)) {
-            boolean inBucket = place.isStored() && !place.isDirectory() && place.file().isEmpty();
+            boolean inBucket =
+                    place.isStored() && !place.isDirectory() && place.file().isEmpty();
             return new Source(inBucket && named.entry().isEmpty() ? place.asDirectory() : place, caller);
         }
     }
 
     private Place place() throws IOException, CommandFailedException {
         if (file.isPresent() && latest.isPresent()) {
-            throw ErrorReport.usage("--file and --latest are mutually exclusive", "pass one of them").asException();
+            throw ErrorReport.usage("--file and --latest are mutually exclusive", "pass one of them")
+                    .asException();
         }
-        if (file.filter(path -> path.toString().matches("(?is)(s3|gs|https?|file):/.*")).isPresent()) {
-            throw ErrorReport.usage("--file takes a path", "pass a URL with --from").asException();
+        if (file.filter(path -> path.toString().matches("(?is)(s3|gs|https?|file):/.*"))
+                .isPresent()) {
+            throw ErrorReport.usage("--file takes a path", "pass a URL with --from")
+                    .asException();
         }
         if (Stream.of(file, latest, from.from(), from.keys().recoveryFile()).allMatch(Optional::isEmpty)) {
             throw ErrorReport.usage(
@@ -89,7 +96,9 @@ public final class RecoverFlags {
     public String flagsFor(SelectedSnapshot snapshot) throws CommandFailedException {
         return snapshot.flags()
                 + from.keys().asTyped()
-                + scratchDirectory.map(path -> " --scratch-dir " + ShellWord.quote(path.toString())).orElse("")
+                + scratchDirectory
+                        .map(path -> " --scratch-dir " + ShellWord.quote(path.toString()))
+                        .orElse("")
                 + (increments().ignored() ? " --ignore-increments" : "");
     }
 }

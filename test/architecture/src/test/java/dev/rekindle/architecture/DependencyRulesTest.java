@@ -87,14 +87,16 @@ class DependencyRulesTest {
 
         assertThat(all.stream().map(DependencyRulesTest::moduleOf).distinct())
                 .hasSameElementsAs(rows.stream().map(List::getFirst).toList());
-        assertAll(rows.stream().map(row -> () -> noClasses()
-                .that(DescribedPredicate.describe(
-                        "are in " + row.getFirst(), (JavaClass type) -> moduleOf(type).equals(row.getFirst())))
-                .should()
-                .dependOnClassesThat(Predicates.resideInAPackage("dev.rekindle..")
-                        .and(DescribedPredicate.describe(
-                                "are outside of " + row, (JavaClass type) -> !row.contains(moduleOf(type)))))
-                .check(all)));
+        assertAll(rows.stream()
+                .map(row -> () -> noClasses()
+                        .that(DescribedPredicate.describe(
+                                "are in " + row.getFirst(),
+                                (JavaClass type) -> moduleOf(type).equals(row.getFirst())))
+                        .should()
+                        .dependOnClassesThat(Predicates.resideInAPackage("dev.rekindle..")
+                                .and(DescribedPredicate.describe(
+                                        "are outside of " + row, (JavaClass type) -> !row.contains(moduleOf(type)))))
+                        .check(all)));
     }
 
     /** ArchUnit notices only a rule that matches nothing at all, and not one renamed package among several. */
@@ -107,7 +109,8 @@ class DependencyRulesTest {
                         .results()
                         .map(match -> match.group(1)))
                 .isNotEmpty()
-                .allMatch(name -> all.stream().anyMatch(Predicates.resideInAPackage(name).or(Predicates.simpleName(name))));
+                .allMatch(name ->
+                        all.stream().anyMatch(Predicates.resideInAPackage(name).or(Predicates.simpleName(name))));
     }
 
     @ArchTest
@@ -185,8 +188,11 @@ class DependencyRulesTest {
                                 .filteredOn(access -> access.getName().equals(name))
                                 .as("callers of %s.%s", type.getSimpleName(), name)
                                 .isNotEmpty()
-                                .allMatch(access -> moduleOf(access.getOriginOwner()).equals("repository")
-                                        || access.getOriginOwner().getSimpleName().equals("AcceptCommand"))));
+                                .allMatch(access ->
+                                        moduleOf(access.getOriginOwner()).equals("repository")
+                                                || access.getOriginOwner()
+                                                        .getSimpleName()
+                                                        .equals("AcceptCommand"))));
     }
 
     @ArchTest

@@ -28,8 +28,8 @@ class CommandsTest {
     private static final Pattern FLAG = Pattern.compile("(?m)^ +(-[\\w-]+(?:, -[\\w-]+)*)");
 
     /** These commands never had the flag. It was recorded because it began a wrapped line in the help of --decrypt-key. */
-    private static final Pattern NEVER_A_FLAG =
-            Pattern.compile("(verify|restore|drill|log|key recovery|snapshot build|node restore|node rejoin)\t--recipient");
+    private static final Pattern NEVER_A_FLAG = Pattern.compile(
+            "(verify|restore|drill|log|key recovery|snapshot build|node restore|node rejoin)\t--recipient");
 
     private final Map<String, Set<String>> known = new HashMap<>();
 

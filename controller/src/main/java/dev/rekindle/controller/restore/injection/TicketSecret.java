@@ -57,7 +57,11 @@ public final class TicketSecret {
     /** Keeps a valid ticket in place for as long as a pod may still need it. */
     public StepResult issueTicket(RestoreContext context) throws ProblemException {
         if (!context.podStates().stream().allMatch(MemberPodState::isDone)) {
-            ensure(client, SourceRequest.of(context.restore()), clock.instant(), life -> issuer.ticket(context.restore(), life));
+            ensure(
+                    client,
+                    SourceRequest.of(context.restore()),
+                    clock.instant(),
+                    life -> issuer.ticket(context.restore(), life));
         }
         return new StepResult.Done();
     }
@@ -70,7 +74,8 @@ public final class TicketSecret {
         if (found.isPresent() && !RestoreOwnership.owns(owner, found.get())) {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
-                    "Secret " + nameOf(request.name()) + " exists and does not belong to this restore; delete it, or create an"
+                    "Secret " + nameOf(request.name())
+                            + " exists and does not belong to this restore; delete it, or create an"
                             + " EtcdRestore with another name");
         }
         if (found.filter(ticket -> isFresh(time(ticket, ISSUED), time(ticket, EXPIRES), now))
@@ -125,9 +130,7 @@ public final class TicketSecret {
     }
 
     private static Resource<Secret> resource(KubernetesClient client, SourceRequest request) {
-        return client.secrets()
-                .inNamespace(request.namespace())
-                .withName(nameOf(request.name()));
+        return client.secrets().inNamespace(request.namespace()).withName(nameOf(request.name()));
     }
 
     private static Instant time(Secret secret, String annotation) {

@@ -64,14 +64,13 @@ record BuiltSnapshots(SourceRequest request, OpenDestination open) {
             new Manifest.Source("0", "0", "", "", "", 0, "not-compared", List.of());
 
     /** A stored result, and the key of the backup that it was built from. */
-    record Built(StoredObjectReport object, Manifest manifest, ReplayResult result, String base, List<String> warnings) {}
+    record Built(
+            StoredObjectReport object, Manifest manifest, ReplayResult result, String base, List<String> warnings) {}
 
     /** Returns a directory that catalogues skip. Older releases find no name of a backup in it, and leave it alone. */
     static ObjectPrefix directory(SourceRequest request) {
-        var target = new ObjectPrefix(request.namespace() + "/"
-                + request.etcd() + "/");
-        return new ObjectPrefix(BackupKeys.logOf(target).value() + "restores/"
-                + request.uid() + "/");
+        var target = new ObjectPrefix(request.namespace() + "/" + request.etcd() + "/");
+        return new ObjectPrefix(BackupKeys.logOf(target).value() + "restores/" + request.uid() + "/");
     }
 
     /** Builds the revision that the status pins. */
@@ -130,8 +129,11 @@ record BuiltSnapshots(SourceRequest request, OpenDestination open) {
         return repository.only(entry -> entry.key().value().equals(base.key())
                 || entry.state()
                         .readManifest()
-                        .filter(other -> other.backup().namespace().equals(pinned.backup().namespace()))
-                        .filter(other -> other.snapshot().bootRevision() > point.revision() || mayReplace(other, pinned))
+                        .filter(other -> other.backup()
+                                .namespace()
+                                .equals(pinned.backup().namespace()))
+                        .filter(other ->
+                                other.snapshot().bootRevision() > point.revision() || mayReplace(other, pinned))
                         .isPresent());
     }
 
@@ -193,7 +195,8 @@ record BuiltSnapshots(SourceRequest request, OpenDestination open) {
     }
 
     /** {@code chosen} is empty for etcd-druid, whose snapshots have no manifest. */
-    private Built store(Path file, ReplayResult result, Optional<Chosen> chosen, Manifest.Tool tool) throws IOException {
+    private Built store(Path file, ReplayResult result, Optional<Chosen> chosen, Manifest.Tool tool)
+            throws IOException {
         Manifest.Source source = chosen.map(one -> one.manifest().source()).orElse(UNKNOWN_SOURCE);
         Manifest.Subject subject = chosen.map(one -> one.manifest().backup()).orElse(Manifest.Subject.NONE);
         // Each pod has its own key, because one on a lost node may still run.

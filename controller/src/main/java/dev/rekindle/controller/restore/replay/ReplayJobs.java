@@ -72,7 +72,9 @@ public final class ReplayJobs {
     public record JobState(RestorePhase phase, Reason reason, String message) {
         static JobState failed(ProblemException problem) {
             return new JobState(
-                    RestorePhase.FAILED, problem.reason(), "the snapshot could not be built and stored: " + problem.userMessage());
+                    RestorePhase.FAILED,
+                    problem.reason(),
+                    "the snapshot could not be built and stored: " + problem.userMessage());
         }
 
         /** Shows it in the status of a restore. */
@@ -172,8 +174,9 @@ public final class ReplayJobs {
                     + " could not be deleted";
             LOG.warn("{}: {}", left, problem.userMessage());
             // The store's own message may differ with every try.
-            draft.warn(left + " (" + problem.reason() + "), which is tried again until status.replay.cleanupTime is set");
-            retry =  Optional.of(STORE_INTERVAL).filter(_ -> problem.reason().meaning() != Reason.Meaning.FAILURE);
+            draft.warn(
+                    left + " (" + problem.reason() + "), which is tried again until status.replay.cleanupTime is set");
+            retry = Optional.of(STORE_INTERVAL).filter(_ -> problem.reason().meaning() != Reason.Meaning.FAILURE);
         }
         new RestoreStatusStore(client).write(restore, draft);
         return retry.filter(_ -> !restore.isMarkedForDeletion()
@@ -206,7 +209,12 @@ public final class ReplayJobs {
     }
 
     private WorkerJob job(SourceRequest request) {
-        ObjectMeta subject = request.owner().getMetadata().edit().withName(request.name()).withUid(request.uid()).build();
+        ObjectMeta subject = request.owner()
+                .getMetadata()
+                .edit()
+                .withName(request.name())
+                .withUid(request.uid())
+                .build();
         return new WorkerJob("restore", subject, 1, install);
     }
 }

@@ -129,7 +129,8 @@ public final class ReplayProcess {
     private void markIfDamaged(OpenDestination open, ObjectKey key) {
         try {
             Optional<CatalogueEntry> entry = new CatalogueReader(open.store(), open.verifier()).readOne(key);
-            Optional<SuspectMark> mark = entry.isPresent() ? SuspectMark.check(open.store(), entry.get()) : Optional.empty();
+            Optional<SuspectMark> mark =
+                    entry.isPresent() ? SuspectMark.check(open.store(), entry.get()) : Optional.empty();
             if (mark.isPresent()) {
                 SuspectBackups.mark(client, open.name(), mark.get());
                 mark.get().write(open.store());
@@ -162,7 +163,8 @@ public final class ReplayProcess {
                         .pinned(new Pinned(requireNonNull(request.token()), built.object(), snapshot, replay)));
     }
 
-    private static DrillRunBuilder withStep(EtcdRestoreDrillStatusBuilder drill, DrillResult result, List<String> warnings) {
+    private static DrillRunBuilder withStep(
+            EtcdRestoreDrillStatusBuilder drill, DrillResult result, List<String> warnings) {
         DrillRun run = requireNonNull(drill.active());
         long millis = Duration.between(run.startTime(), Instant.now()).toMillis()
                 - requireNonNull(run.steps().getFirst().milliseconds());
@@ -171,21 +173,29 @@ public final class ReplayProcess {
                 "the snapshot is built from the changes",
                 result,
                 Math.max(0, millis),
-                warnings.isEmpty() ? null : StatusText.truncate(String.join("; ", warnings), StatusText.MAX_WORD_LENGTH)));
+                warnings.isEmpty()
+                        ? null
+                        : StatusText.truncate(String.join("; ", warnings), StatusText.MAX_WORD_LENGTH)));
         return DrillRunBuilder.builder(run).steps(steps);
     }
 
     private void update(Consumer<RestoreStatusDraft> ofRestore, UnaryOperator<EtcdRestoreDrillStatusBuilder> ofDrill) {
         while (true) {
             try {
-                HasMetadata owner = running().filter(SourceRequest::isBuilding).map(SourceRequest::owner).orElse(null);
+                HasMetadata owner = running()
+                        .filter(SourceRequest::isBuilding)
+                        .map(SourceRequest::owner)
+                        .orElse(null);
                 if (owner instanceof EtcdRestore restore) {
                     RestoreStatusDraft draft = RestoreStatusDraft.of(restore, Clock.systemUTC());
                     ofRestore.accept(draft);
                     statuses.write(restore, draft);
                 } else if (owner instanceof EtcdRestoreDrill drill) {
                     StatusWriter.once(
-                            client, drill, ofDrill.apply(EtcdRestoreDrillStatusBuilder.builder(drill.getStatus())).build());
+                            client,
+                            drill,
+                            ofDrill.apply(EtcdRestoreDrillStatusBuilder.builder(drill.getStatus()))
+                                    .build());
                 }
                 return;
             } catch (KubernetesClientException e) {
@@ -208,7 +218,10 @@ public final class ReplayProcess {
 
     private Optional<SourceRequest> runningDrill() {
         return SourceRequest.drillOf(identity.get(1))
-                .map(name -> client.resources(EtcdRestoreDrill.class).inNamespace(identity.get(0)).withName(name).get())
+                .map(name -> client.resources(EtcdRestoreDrill.class)
+                        .inNamespace(identity.get(0))
+                        .withName(name)
+                        .get())
                 .filter(drill -> drill.getStatus() != null
                         && drill.getStatus().active() != null
                         && drill.getStatus().active().result() == null)

@@ -31,7 +31,8 @@ record FoundSource(RequestedObject base, Optional<ReplayReport> replay, long hig
                         null,
                         null,
                         null));
-        return new FoundSource(RequestedObject.of(destination, chosen.backup()), replay, chosen.highestRevision(), warnings);
+        return new FoundSource(
+                RequestedObject.of(destination, chosen.backup()), replay, chosen.highestRevision(), warnings);
     }
 
     static String withAdvice(String newerChanges) {

@@ -52,8 +52,7 @@ final class PendingDiscovery {
     }
 
     /** Fails if discovery could not read a backup that may be newer than the newest known one. */
-    void requireNewerRead(String namespace, String cluster, Instant newest, Instant before)
-            throws ProblemException {
+    void requireNewerRead(String namespace, String cluster, Instant newest, Instant before) throws ProblemException {
         Optional<DiscoveryReport.Note> unread = PagedList.of(client.resources(EtcdBackupDestination.class))
                 .filter(one -> one.getSpec().discovery() != null && destinations.permits(one, namespace))
                 .flatMap(one -> report(one).stream())

@@ -22,7 +22,10 @@ public final class RefusalProblems {
     }
 
     static ProblemException of(RefusalException refusal, Function<Candidate, String> selectBackup) {
-        return of(refusal, selectBackup, "kubectl rekindle backup ETCD --accept, or an EtcdBackup with the label " + ACCEPT);
+        return of(
+                refusal,
+                selectBackup,
+                "kubectl rekindle backup ETCD --accept, or an EtcdBackup with the label " + ACCEPT);
     }
 
     /** Explains a refusal. {@code selectBackup} says how to select a full backup, and {@code accept} how to end the doubt. */
@@ -67,6 +70,7 @@ public final class RefusalProblems {
     }
 
     static String accept(ObjectMeta backup) {
-        return "kubectl label etcdbackups.rekindle.dev " + backup.getName() + " -n " + backup.getNamespace() + " " + ACCEPT;
+        return "kubectl label etcdbackups.rekindle.dev " + backup.getName() + " -n " + backup.getNamespace() + " "
+                + ACCEPT;
     }
 }

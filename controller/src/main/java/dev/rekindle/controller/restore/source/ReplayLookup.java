@@ -119,7 +119,11 @@ record ReplayLookup(KubernetesClient client, Destinations destinations, SourceLo
     }
 
     private static Chosen resolve(
-            Repository repository, SourceRequest request, PointInTime point, Optional<EtcdState> running, List<String> warnings)
+            Repository repository,
+            SourceRequest request,
+            PointInTime point,
+            Optional<EtcdState> running,
+            List<String> warnings)
             throws ProblemException, IOException {
         Instant time = point.time();
         if (time == null) {
@@ -135,21 +139,28 @@ record ReplayLookup(KubernetesClient client, Destinations destinations, SourceLo
             if (e.kind() != RefusalException.Kind.AFTER_THE_END) {
                 throw e;
             }
-            RestoreWindow.Range last = repository.index(repository.catalogue().prefix()).window().last().orElseThrow();
+            RestoreWindow.Range last = repository
+                    .index(repository.catalogue().prefix())
+                    .window()
+                    .last()
+                    .orElseThrow();
             // The log of a quiet etcd is extended only every few minutes.
             if (running.isPresent()
                     && running.get().revision() == last.lastRevision()
                     && !time.isAfter(Instant.parse(request.owner().getMetadata().getCreationTimestamp()))) {
                 Chosen end = resolve(repository, new RestorePoint.AtEnd());
                 if (end.replay().map(ReplayPlan::timeline).equals(Optional.of(last.timeline()))
-                        && running.get().equals(new EtcdState(end.manifest().source().clusterId(), end.revision()))) {
+                        && running.get()
+                                .equals(new EtcdState(end.manifest().source().clusterId(), end.revision()))) {
                     warnings.add("the recorded times end at " + last.to() + ", and etcd reports no write since then");
                     return end;
                 }
             }
             if (Duration.between(time, Instant.now()).abs().compareTo(SEGMENT_TIMEOUT) < 0) {
                 throw new ProblemException(
-                        Reason.RUNNING, "the stored changes end at " + last.to() + "; waiting for those up to " + time, e);
+                        Reason.RUNNING,
+                        "the stored changes end at " + last.to() + "; waiting for those up to " + time,
+                        e);
             }
             throw e;
         }
@@ -172,14 +183,13 @@ record ReplayLookup(KubernetesClient client, Destinations destinations, SourceLo
                     "replayIncrements needs a Full-… snapshot of etcd-druid, not " + key.name()
                             + "; for a continuous backup, use source.pointInTime");
         }
-        try (OpenDestination open = destinations.open(
-                        full.destination(), request.namespace());
+        try (OpenDestination open = destinations.open(full.destination(), request.namespace());
                 var _ = destinations.acquirePermit(open)) {
             Optional<DruidDeltas> found =
                     DruidDeltas.after(key.name(), DruidDeltas.in(open.store(), BackupKeys.directoryOf(key)));
             if (found.isEmpty()) {
-                return new FoundSource(full,
-                        List.of("no delta snapshot follows " + key.name() + ", so it is restored as it is"));
+                return new FoundSource(
+                        full, List.of("no delta snapshot follows " + key.name() + ", so it is restored as it is"));
             }
             requireStorable(request, full.destination());
             return new FoundSource(
@@ -193,8 +203,7 @@ record ReplayLookup(KubernetesClient client, Destinations destinations, SourceLo
 
     /** Fails if the destination is not safe to write to, or could not decrypt the built snapshot. */
     private void requireStorable(SourceRequest request, String destination) throws ProblemException {
-        try (OpenDestination open =
-                destinations.openToWrite(destination, request.namespace())) {
+        try (OpenDestination open = destinations.openToWrite(destination, request.namespace())) {
             EncodedBytes.encode(new byte[1], open.encoding(), "", Instant.EPOCH, "")
                     .decode(open.privateKeys(), "", Instant.EPOCH, "");
         } catch (EncodingException e) {

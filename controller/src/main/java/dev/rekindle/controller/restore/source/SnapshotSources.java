@@ -184,8 +184,7 @@ public final class SnapshotSources {
     public IssuedTicket ticket(SourceRequest request, long bump, ExistingData existingData, Duration lifetime)
             throws ProblemException {
         PinnedSnapshot pinned = PinnedSnapshot.of(request, bump, existingData);
-        try (OpenDestination open = destinations.open(
-                        pinned.object().destination(), request.namespace());
+        try (OpenDestination open = destinations.open(pinned.object().destination(), request.namespace());
                 var _ = destinations.acquirePermit(open)) {
             return tickets.issue(request, pinned, open, lifetime);
         } catch (IOException e) {
@@ -199,15 +198,15 @@ public final class SnapshotSources {
     /** Returns the backup that {@link #choose} inspects, even if it rejects it. */
     public Optional<Location> locate(SourceRequest request) {
         try {
-            RequestedObject base =
-                    select(request, Optional.empty()).base();
+            RequestedObject base = select(request, Optional.empty()).base();
             return Optional.of(new Location(base.destination(), base.key()));
         } catch (ProblemException | IOException _) {
             return Optional.empty();
         }
     }
 
-    private FoundSource select(SourceRequest request, Optional<EtcdState> running) throws ProblemException, IOException {
+    private FoundSource select(SourceRequest request, Optional<EtcdState> running)
+            throws ProblemException, IOException {
         RestoreSource source = request.source();
         if (source.pointInTime() != null) {
             return replays.find(request, source.pointInTime(), running);
@@ -242,15 +241,19 @@ public final class SnapshotSources {
         StoredObjectReport object = requireNonNull(request.object());
         SnapshotReport snapshot = requireNonNull(request.snapshot());
         ReplayReport replay = requireNonNull(request.replay());
-        try (OpenDestination open = destinations.open(
-                        object.destination(), request.namespace());
+        try (OpenDestination open = destinations.open(object.destination(), request.namespace());
                 var _ = destinations.acquirePermit(open)) {
             // The origin of etcd-druid's snapshots stays unknown.
             Optional<Manifest> origin = new ChosenManifest(open, object, snapshot)
                     .read()
                     .filter(_ -> request.source().pointInTime() != null);
             return chosen(
-                    object, snapshot, origin, Optional.of(replay), requireNonNullElse(replay.highestRevision(), 0L), warnings);
+                    object,
+                    snapshot,
+                    origin,
+                    Optional.of(replay),
+                    requireNonNullElse(replay.highestRevision(), 0L),
+                    warnings);
         } catch (IOException e) {
             throw Problems.of(e, Reason.OBJECT_NOT_FOUND);
         }
@@ -267,7 +270,8 @@ public final class SnapshotSources {
                 object,
                 snapshot,
                 manifest.map(SnapshotReports::origin),
-                replay.map(ReplayReport::time).or(() -> manifest.map(known -> known.time().started())),
+                replay.map(ReplayReport::time)
+                        .or(() -> manifest.map(known -> known.time().started())),
                 0,
                 highestRevision > 0
                         ? OptionalLong.of(Math.min(highestRevision, RevisionHistory.MAX_UNVERIFIED_REVISION))
@@ -288,7 +292,8 @@ public final class SnapshotSources {
         if (source.object() != null || manifest.isEmpty()) {
             return Optional.empty();
         }
-        Namespace owner = client.namespaces().withName(request.sourceNamespace()).get();
+        Namespace owner =
+                client.namespaces().withName(request.sourceNamespace()).get();
         return owner == null ? Optional.empty() : found.exposure().checkInheritance(manifest.get(), owner);
     }
 

@@ -88,8 +88,13 @@ enum SourceKind {
     /** Fails if the chosen backup is of another kind than the target, while another one is of the target's kind. */
     static void requireToFit(String chosen, List<Backup> newestFirst, SourceRequest request, String advice)
             throws ProblemException {
-        Backup newest = newestFirst.stream().filter(one -> one.name().equals(chosen)).findFirst().orElse(null);
-        Optional<Backup> own = newestFirst.stream().filter(one -> one.kind().fits(request.target())).findFirst();
+        Backup newest = newestFirst.stream()
+                .filter(one -> one.name().equals(chosen))
+                .findFirst()
+                .orElse(null);
+        Optional<Backup> own = newestFirst.stream()
+                .filter(one -> one.kind().fits(request.target()))
+                .findFirst();
         if (newest == null || own.isEmpty() || newest.kind().fits(request.target())) {
             return;
         }

@@ -169,13 +169,16 @@ final class SourceLookup {
                 .filter(backup -> !isOfSurvivor(backup) && completion(backup).isBefore(before))
                 .findFirst();
         String etcd = requireNonNullElse(
-                latest.cluster(), newest.map(backup -> backup.getStatus().cluster()).orElse(""));
+                latest.cluster(),
+                newest.map(backup -> backup.getStatus().cluster()).orElse(""));
         if (newest.isEmpty()) {
             pending.requireNewerRead(namespace, etcd, Instant.MIN, before);
             throw new ProblemException(
                     Reason.BACKUP_NOT_FOUND,
                     "no EtcdBackup of "
-                            + (latest.schedule() == null ? "cluster " + etcd : "EtcdBackupSchedule/" + latest.schedule())
+                            + (latest.schedule() == null
+                                    ? "cluster " + etcd
+                                    : "EtcdBackupSchedule/" + latest.schedule())
                             + " in namespace " + namespace + " is complete"
                             + (latest.before() == null ? "" : " before " + before)
                             + "; name a backup or an object, or set latest.destination if the EtcdBackups are lost"
@@ -183,7 +186,8 @@ final class SourceLookup {
         }
         ControlPlaneRefusal.check(newest.get());
         var warnings = new ArrayList<String>();
-        Inventory inventory = inventory(request, etcd, backups, stored(newest.get()).orElseThrow(), warnings);
+        Inventory inventory =
+                inventory(request, etcd, backups, stored(newest.get()).orElseThrow(), warnings);
         Function<Candidate, EtcdBackup> resource = one -> requireNonNull(backups.get(one.source()));
         // The user who names a schedule has named its kind of source.
         List<SourceKind.Backup> kinds = inventory.candidates().stream()
@@ -209,9 +213,12 @@ final class SourceLookup {
                     inventory.history().highestRevision(),
                     warnings);
         } catch (RefusalException e) {
-            EtcdBackup refused = e.candidates().isEmpty() ? newest.get() : resource.apply(e.candidates().getLast());
+            EtcdBackup refused = e.candidates().isEmpty()
+                    ? newest.get()
+                    : resource.apply(e.candidates().getLast());
             SourceKind.requireToFit(SourceKind.of(refused).name(), kinds, request, OTHER_BACKUP_HINT);
-            throw RefusalProblems.of(e, one -> select(request, resource.apply(one)), RefusalProblems.accept(refused.getMetadata()));
+            throw RefusalProblems.of(
+                    e, one -> select(request, resource.apply(one)), RefusalProblems.accept(refused.getMetadata()));
         }
     }
 
@@ -312,10 +319,14 @@ final class SourceLookup {
                 return FoundSource.of(destination, chosen, warnings);
             } catch (RefusalException e) {
                 if (!e.candidates().isEmpty()) {
-                    SourceKind.requireToFit(e.candidates().getLast().source().name(), kinds, request, OTHER_BACKUP_HINT);
+                    SourceKind.requireToFit(
+                            e.candidates().getLast().source().name(), kinds, request, OTHER_BACKUP_HINT);
                 }
                 throw RefusalProblems.of(
-                        e, one -> byTime(repository, one).orElse(RefusalProblems.byObject(destination, one.source().name())));
+                        e,
+                        one -> byTime(repository, one)
+                                .orElse(RefusalProblems.byObject(
+                                        destination, one.source().name())));
             }
         }
     }
@@ -325,7 +336,8 @@ final class SourceLookup {
         Instant before = backup.source().to().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
         try {
             return Optional.of(repository.resolve(new Selector.Latest(before), RULES))
-                    .filter(chosen -> chosen.backup().key().value().equals(backup.source().name()))
+                    .filter(chosen ->
+                            chosen.backup().key().value().equals(backup.source().name()))
                     .map(_ -> "latest.before: " + before + " (--before " + before + ")");
         } catch (IOException _) {
             return Optional.empty();
@@ -333,13 +345,15 @@ final class SourceLookup {
     }
 
     /** Lists one etcd's directory. A backup of another namespace keeps its valid signature if someone puts it there. */
-    Repository repository(OpenDestination open, String namespace, String etcd, List<String> warnings) throws IOException {
+    Repository repository(OpenDestination open, String namespace, String etcd, List<String> warnings)
+            throws IOException {
         Predicate<CatalogueEntry> isOwn = entry -> entry.state()
                 .readManifest()
                 .flatMap(manifest -> manifest.backup().namespace())
                 .orElse(namespace)
                 .equals(namespace);
-        var repository = new Repository(open.store(), new ObjectPrefix(namespace + "/" + etcd + "/"), open.verifier(), List.of());
+        var repository = new Repository(
+                open.store(), new ObjectPrefix(namespace + "/" + etcd + "/"), open.verifier(), List.of());
         repository.catalogue().entries().stream()
                 .filter(isOwn.negate())
                 .limit(1)

@@ -54,14 +54,18 @@ public record SourceRequest(
                 status.map(EtcdRestoreStatus::token).orElse(null),
                 status.map(EtcdRestoreStatus::object).orElse(null),
                 status.map(EtcdRestoreStatus::snapshot).orElse(null),
-                status.map(EtcdRestoreStatus::replay).filter(_ -> !restore.getSpec().dryRun()).orElse(null));
+                status.map(EtcdRestoreStatus::replay)
+                        .filter(_ -> !restore.getSpec().dryRun())
+                        .orElse(null));
     }
 
     /** Derives name and UID from the drill and its active run's start, so that any controller finds what the run has created. */
     public static SourceRequest of(EtcdRestoreDrill drill) {
         ObjectMeta own = drill.getMetadata();
-        String run = own.getUid() + "/" + requireNonNull(drill.getStatus().active()).startTime();
-        String uid = UUID.nameUUIDFromBytes(run.getBytes(StandardCharsets.UTF_8)).toString();
+        String run =
+                own.getUid() + "/" + requireNonNull(drill.getStatus().active()).startTime();
+        String uid =
+                UUID.nameUUIDFromBytes(run.getBytes(StandardCharsets.UTF_8)).toString();
         Pinned pinned = requireNonNullElse(drill.getStatus().pinned(), new Pinned(uid, null, null, null));
         return new SourceRequest(
                 drill,
@@ -95,7 +99,9 @@ public record SourceRequest(
 
     /** Returns empty for a drill, which replaces no etcd. */
     Optional<RestoreTarget> target() {
-        return owner instanceof EtcdRestore restore ? Optional.of(restore.getSpec().target()) : Optional.empty();
+        return owner instanceof EtcdRestore restore
+                ? Optional.of(restore.getSpec().target())
+                : Optional.empty();
     }
 
     /** Returns whether changes are pinned whose snapshot is not stored yet. */

@@ -115,8 +115,8 @@ final class TicketIssuer {
         if (earlier.isPresent()) {
             return earlier.get();
         }
-        Login login = EtcdLogins.of(secrets.secret(
-                request.namespace(), auth.secret().name()));
+        Login login =
+                EtcdLogins.of(secrets.secret(request.namespace(), auth.secret().name()));
         return login(login.user(), EtcdPassword.hash(login.password(), pinned.token()));
     }
 

@@ -296,7 +296,8 @@ class DrillRunsIT {
             // As in the pod, the checks start before etcd listens.
             var report = new FutureTask<>(() -> new CheckProcess(
                             requireNonNull(files.get(TicketFile.DRILL)),
-                            localize.member().clientUrl()).run());
+                            localize.member().clientUrl())
+                    .run());
             Thread.startVirtualThread(report);
             try (var _ = EtcdProcess.of(version)
                     .plan(localize.member())

@@ -88,7 +88,9 @@ class LatestAfterRestoreIT {
                 .resources(EtcdBackup.class)
                 .inNamespace(fixture.namespace())
                 .withName("third")
-                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"labels\":{\"rekindle.dev/accept\":\"true\"}}}");
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\":{\"labels\":{\"rekindle.dev/accept\":\"true\"}}}");
 
         assertThat(chosen("at-once", LATEST)).isEqualTo(emptied);
         String later = backup("fourth", "cafe", 9, 9000);

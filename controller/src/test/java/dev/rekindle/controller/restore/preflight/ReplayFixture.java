@@ -94,16 +94,24 @@ final class ReplayFixture implements AutoCloseable {
     /** Stores a newer base whose damage only a reader of its bytes finds. */
     StoredObjectReport damagedBase() {
         Instant time = PreflightFixture.BACKUP_TIME.plusSeconds(3);
-        return fixture.storeSnapshot("etcd", "damaged", SNAPSHOT, one -> new Manifest(
-                one.format(),
-                new Manifest.StoredBytes(
-                        one.object().key(), one.object().version(), one.object().size(), "0".repeat(64), one.object().checksum()),
-                one.encoding(),
-                one.snapshot(),
-                one.source(),
-                one.backup(),
-                new Manifest.Times(time, time, 0),
-                one.tool()));
+        return fixture.storeSnapshot(
+                "etcd",
+                "damaged",
+                SNAPSHOT,
+                one -> new Manifest(
+                        one.format(),
+                        new Manifest.StoredBytes(
+                                one.object().key(),
+                                one.object().version(),
+                                one.object().size(),
+                                "0".repeat(64),
+                                one.object().checksum()),
+                        one.encoding(),
+                        one.snapshot(),
+                        one.source(),
+                        one.backup(),
+                        new Manifest.Times(time, time, 0),
+                        one.tool()));
     }
 
     /** Stores a segment with one more key. */

@@ -212,7 +212,8 @@ class ReplayIT {
 
         EtcdRestoreStatus status = replays.await(restore, _ -> true).getStatus();
         assertThat(requireNonNull(status.replay()).base()).isEqualTo(good.key());
-        assertThat(requireNonNull(status.preflight()).warnings()).anyMatch(one -> one.startsWith(damaged.key() + " is damaged"));
+        assertThat(requireNonNull(status.preflight()).warnings())
+                .anyMatch(one -> one.startsWith(damaged.key() + " is damaged"));
         delete(restore);
     }
 
@@ -261,7 +262,10 @@ class ReplayIT {
     @Test
     void resolvesRecentTimesAndNamesNearestOnes() throws Exception {
         replays.record();
-        assertRefused(point("time: '2026-11-27T03:15:00Z'"), Reason.BAD_REQUEST, "nearest recorded time is 2026-11-27T03:16:00Z");
+        assertRefused(
+                point("time: '2026-11-27T03:15:00Z'"),
+                Reason.BAD_REQUEST,
+                "nearest recorded time is 2026-11-27T03:16:00Z");
         String later = point("time: '2026-11-27T03:18:00Z'");
         assertRefused(later, Reason.BAD_REQUEST, "last recorded time, 2026-11-27T03:16:30Z");
         var quiet = Optional.of(new ChosenSnapshot.EtcdState(PreflightFixture.CLUSTER_ID, 5));
@@ -299,7 +303,8 @@ class ReplayIT {
         assertThat(latest.snapshot().revision()).isEqualTo(ReplayFixture.BASE_REVISION);
         assertThat(latest.warnings()).anyMatch(one -> one.contains("source.pointInTime"));
 
-        EtcdBackup newer = fixture.backup("newer", "etcd", latest.object(), PreflightFixture.BACKUP_TIME.plusSeconds(60));
+        EtcdBackup newer =
+                fixture.backup("newer", "etcd", latest.object(), PreflightFixture.BACKUP_TIME.plusSeconds(60));
         fixture.patch(newer, "{\"snapshot\":{\"size\":1,\"sha256\":\"a\",\"totalKeys\":1,\"revision\":5}}");
         assertThat(choose("latest: {cluster: etcd}").warnings()).noneMatch(one -> one.contains("change log"));
     }

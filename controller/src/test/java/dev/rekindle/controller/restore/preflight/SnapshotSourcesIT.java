@@ -124,10 +124,22 @@ class SnapshotSourcesIT {
         }
         var shop = new Manifest.Subject(
                 Optional.of("theirs"), Optional.of("shop"), Optional.of("u"), Optional.of("etcd"), Optional.empty());
-        fixture.storeSnapshot("etcd", "theirs", SNAPSHOT, one -> new Manifest(
-                one.format(), one.object(), one.encoding(), one.snapshot(), one.source(), shop, one.time(), one.tool()));
+        fixture.storeSnapshot(
+                "etcd",
+                "theirs",
+                SNAPSHOT,
+                one -> new Manifest(
+                        one.format(),
+                        one.object(),
+                        one.encoding(),
+                        one.snapshot(),
+                        one.source(),
+                        shop,
+                        one.time(),
+                        one.tool()));
 
-        assertThat(refusalOf("misplaced", "{latest: {cluster: etcd, destination: {name: " + fixture.namespace() + "}}}"))
+        assertThat(refusalOf(
+                        "misplaced", "{latest: {cluster: etcd, destination: {name: " + fixture.namespace() + "}}}"))
                 .isEqualTo(Reason.BACKUP_NOT_FOUND);
     }
 

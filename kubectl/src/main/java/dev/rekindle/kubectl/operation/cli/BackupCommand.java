@@ -67,7 +67,8 @@ public final class BackupCommand implements Subcommand {
 
     @Option(
             names = "--accept",
-            description = "This state is intended, as after emptying etcd on purpose: --latest takes it and later ones.")
+            description =
+                    "This state is intended, as after emptying etcd on purpose: --latest takes it and later ones.")
     private boolean accept;
 
     @Mixin
@@ -84,7 +85,8 @@ public final class BackupCommand implements Subcommand {
         if (etcd.equals(ControlPlaneNames.ETCD)) {
             CommandContext.reject(
                     spec, "does not apply to control-plane, whose schedule names the copies", "--copy-to");
-            CommandContext.reject(spec, "does not apply to control-plane; run 'rekindle accept' on its nodes", "--accept");
+            CommandContext.reject(
+                    spec, "does not apply to control-plane; run 'rekindle accept' on its nodes", "--accept");
             CommandContext context = CommandContext.openControlPlane(invocation, spec, !dryRun.isClient());
             if (node != null && !dryRun.isClient()) {
                 ControlPlane.checkNode(context.namespace(), node);

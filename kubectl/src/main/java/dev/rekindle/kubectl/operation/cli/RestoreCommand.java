@@ -36,7 +36,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "restore",
         sortOptions = false,
-        customSynopsis = "kubectl rekindle restore (BACKUP | --latest | --before TIME | --at TIME) --into ETCD [OPTIONS]",
+        customSynopsis =
+                "kubectl rekindle restore (BACKUP | --latest | --before TIME | --at TIME) --into ETCD [OPTIONS]",
         description = {
             "Restore a backup into an existing etcd.",
             "It shows what would be replaced and asks first. The old data stays on its volumes, and is moved back if the restored etcd does not work."

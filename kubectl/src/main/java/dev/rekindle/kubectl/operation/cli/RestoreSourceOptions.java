@@ -176,7 +176,11 @@ final class RestoreSourceOptions {
         return new RestoreSource(
                 null,
                 new RestoreSource.Latest(
-                        null, etcd.substring(slash + 1), store, before(context.console()).orElse(null), namespace),
+                        null,
+                        etcd.substring(slash + 1),
+                        store,
+                        before(context.console()).orElse(null),
+                        namespace),
                 null);
     }
 
@@ -192,7 +196,8 @@ final class RestoreSourceOptions {
                     "--timeline");
         }
         if (pinned.latest() != null) {
-            return context.repeat("--before " + pinned.latest().before() + " " + added, "--dry-run", "--before", "--at");
+            return context.repeat(
+                    "--before " + pinned.latest().before() + " " + added, "--dry-run", "--before", "--at");
         }
         return backup == null
                 ? context.repeat(

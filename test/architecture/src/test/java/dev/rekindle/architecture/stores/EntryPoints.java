@@ -1,31 +1,31 @@
 package dev.rekindle.architecture.stores;
 
-import dev.rekindle.controller.status.ProblemException;
-import dev.rekindle.testing.EtcdProcess;
-import dev.rekindle.testing.CommandResult;
-import java.util.ArrayList;
-import dev.rekindle.snapshot.SnapshotFile;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.fabric8.kubernetes.client.utils.Serialization;
-import java.util.concurrent.Callable;
-import dev.rekindle.testing.TestCa;
-import java.nio.file.Files;
-import java.util.Map;
-import java.util.stream.Stream;
-import java.util.List;
-import java.nio.file.Path;
-import dev.rekindle.testing.Await;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.api.Reason;
-import java.util.function.LongFunction;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
+import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.remote.StoreServer;
+import dev.rekindle.snapshot.SnapshotFile;
+import dev.rekindle.testing.Await;
+import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.EtcdProcess;
+import dev.rekindle.testing.TestCa;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /** The columns of {@link SelectionTableIT}. The operator reads the same directories as the commands, through a volume server. */
 final class EntryPoints implements AutoCloseable {
@@ -94,10 +94,14 @@ final class EntryPoints implements AutoCloseable {
         this.operator = operator;
         volume = Files.createDirectory(work.resolve("volume"));
         stores = volume.resolve(namespace);
-        server = operator.serveVolume(volume, TestCa.create("ca").issue(work, "volume", TestCa.Validity.now()), "signed", "unsigned");
+        server = operator.serveVolume(
+                volume, TestCa.create("ca").issue(work, "volume", TestCa.Validity.now()), "signed", "unsigned");
         String key = Serialization.asJson(Site.generateKeys(work));
         operator.secret("signing", Map.of("privateKey", Files.readString(work.resolve("sign.key"))));
-        operator.destination("signed", "pvc: {claimName: backups}, signing: {required: true, keySecret: {name: signing}, trustedKeys: [" + key + "]}");
+        operator.destination(
+                "signed",
+                "pvc: {claimName: backups}, signing: {required: true, keySecret: {name: signing}, trustedKeys: [" + key
+                        + "]}");
         operator.destination("unsigned", "pvc: {claimName: backups}");
         operator.installRestorePolicies();
         recovered = EtcdProcess.of(Site.VERSION).start();
@@ -118,20 +122,28 @@ final class EntryPoints implements AutoCloseable {
         Path built = site.newPath();
         Path written = site.newPath();
         return List.of(
-                answer(site.rekindle("restore", flags, "--data-dir", data), () -> stateIn(data.resolve("member/snap/db"))),
+                answer(
+                        site.rekindle("restore", flags, "--data-dir", data),
+                        () -> stateIn(data.resolve("member/snap/db"))),
                 answer(site.rekindle("snapshot", "build", flags, newest, built), () -> stateIn(built)),
-                answer(site.rekindle("node", "restore", flags, "--distribution=talos", "--write-to", written), () -> stateIn(written.resolve("snapshot.db"))),
+                answer(
+                        site.rekindle("node", "restore", flags, "--distribution=talos", "--write-to", written),
+                        () -> stateIn(written.resolve("snapshot.db"))),
                 drill(site, flags, stateAt),
                 recover(site, flags),
                 question.source().isEmpty() ? new Answer("-", "") : lookUp(site, question, stateAt));
     }
 
     private static Answer drill(Site site, List<Object> flags, LongFunction<String> stateAt) throws Exception {
-        CommandResult run = site.rekindle("drill", flags, "--etcd", Site.VERSION.binaries().directory());
+        CommandResult run =
+                site.rekindle("drill", flags, "--etcd", Site.VERSION.binaries().directory());
         JsonNode report = Site.json(run);
         return run.exit() != 0 && report.at("/steps/0/verdict").asText().equals("FAILED")
                 ? new Answer("fails", report.at("/steps/0/message").asText())
-                : answer(run, () -> stateAt.apply(Long.parseLong(report.at("/identity/revision").asText().replace(",", ""))));
+                : answer(
+                        run,
+                        () -> stateAt.apply(Long.parseLong(
+                                report.at("/identity/revision").asText().replace(",", ""))));
     }
 
     private synchronized Answer recover(Site site, List<Object> flags) throws Exception {
@@ -142,9 +154,11 @@ final class EntryPoints implements AutoCloseable {
     }
 
     private Answer lookUp(Site site, Question question, LongFunction<String> stateAt) {
-        String place = "destination: {name: " + question.object()
-                .map(object -> operator.destinationName("unsigned") + "}, key: " + volume.relativize(object))
-                .orElse(operator.destinationName("signed") + "}, cluster: " + site.store().getFileName());
+        String place = "destination: {name: "
+                + question.object()
+                        .map(object -> operator.destinationName("unsigned") + "}, key: " + volume.relativize(object))
+                        .orElse(operator.destinationName("signed") + "}, cluster: "
+                                + site.store().getFileName());
         var answers = new ArrayList<Answer>();
         // It waits half a minute for a segment that may be on its way.
         Await.pollSlowly("the operator's choice", Duration.ofMinutes(2), () -> {
@@ -167,7 +181,10 @@ final class EntryPoints implements AutoCloseable {
         }
         List<String> warnings = Stream.concat(
                         json.path("warnings").valueStream().map(JsonNode::asText),
-                        json.path("plan").valueStream().map(JsonNode::asText).filter(line -> line.startsWith("WARNING")))
+                        json.path("plan")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .filter(line -> line.startsWith("WARNING")))
                 // These are about the member that restore creates.
                 .filter(warning -> !warning.contains("--initial-"))
                 .toList();

@@ -1,11 +1,5 @@
 package dev.rekindle.architecture.stores;
 
-import java.net.InetSocketAddress;
-import dev.rekindle.testing.TestCa;
-import java.net.InetAddress;
-import dev.rekindle.objectstore.net.PemTls;
-import dev.rekindle.objectstore.file.FileStore;
-import dev.rekindle.objectstore.remote.SharedSecret;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.backup.BackupListener;
@@ -16,18 +10,22 @@ import dev.rekindle.backup.BackupResult;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.kube.Install;
-import dev.rekindle.objectstore.remote.StoreServer;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.restore.source.SnapshotSources;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.etcd.ConnectionOptions;
 import dev.rekindle.etcd.Endpoint;
 import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.net.AddressPolicy;
+import dev.rekindle.objectstore.net.PemTls;
+import dev.rekindle.objectstore.remote.SharedSecret;
+import dev.rekindle.objectstore.remote.StoreServer;
 import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
+import dev.rekindle.testing.TestCa;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -35,6 +33,8 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,7 +120,8 @@ final class Operator implements AutoCloseable {
 
     void destination(String row, String spec) {
         created.add(client.resource(Serialization.unmarshal(
-                        "metadata: {name: %s}\nspec: {namespaces: {from: All}, %s}".formatted(destinationName(row), spec),
+                        "metadata: {name: %s}\nspec: {namespaces: {from: All}, %s}"
+                                .formatted(destinationName(row), spec),
                         EtcdBackupDestination.class))
                 .create());
     }
@@ -138,7 +139,9 @@ final class Operator implements AutoCloseable {
                 InstantSource.system());
         String url = "https://127.0.0.1:" + server.address().getPort();
         for (String row : rows) {
-            secret("volume-" + destinationName(row), Map.of("url", url, "tls.crt", certificate, "tls.key", key, "request-secret", shared.base64()));
+            secret(
+                    "volume-" + destinationName(row),
+                    Map.of("url", url, "tls.crt", certificate, "tls.key", key, "request-secret", shared.base64()));
         }
         return server;
     }

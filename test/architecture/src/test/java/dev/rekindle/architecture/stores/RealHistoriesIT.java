@@ -1,40 +1,41 @@
 package dev.rekindle.architecture.stores;
 
-import java.net.URI;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
-import dev.rekindle.testing.EtcdProcess;
-import org.junit.jupiter.api.Timeout;
-import java.util.concurrent.FutureTask;
-import dev.rekindle.testing.CommandResult;
-import java.util.LinkedHashMap;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.stream.Collectors;
-import dev.rekindle.testing.Seed;
-import java.util.function.Function;
-import java.util.stream.LongStream;
-import java.io.ByteArrayOutputStream;
-import java.util.Random;
-import java.nio.file.Files;
-import java.util.Map;
-import java.util.List;
-import java.time.Duration;
-import java.nio.file.Path;
-import dev.rekindle.testing.Await;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.provider.MethodSource;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.util.Collections;
-import java.time.Instant;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.rekindle.testing.Slow;
-import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.rekindle.testing.Await;
+import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.EtcdProcess;
+import dev.rekindle.testing.Seed;
+import dev.rekindle.testing.Slow;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs seeded histories on a real etcd through the command line, and compares what restored etcds serve with a model.
@@ -45,7 +46,19 @@ class RealHistoriesIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Pattern CHOICE = Pattern.compile("(--from .*?) \\(revision");
 
-    private enum Event { WRITE, BACKUP, KEEP, COMPACT, RESTORE, UNDO, EMPTY, SECOND_ETCD, FOLLOW_ADVICE, PRUNE, COPY }
+    private enum Event {
+        WRITE,
+        BACKUP,
+        KEEP,
+        COMPACT,
+        RESTORE,
+        UNDO,
+        EMPTY,
+        SECOND_ETCD,
+        FOLLOW_ADVICE,
+        PRUNE,
+        COPY
+    }
 
     @TempDir
     private Path work = Path.of("");
@@ -110,10 +123,19 @@ class RealHistoriesIT {
                 case EMPTY -> empty();
                 case SECOND_ETCD -> backUpSecondEtcd();
                 case FOLLOW_ADVICE -> followAdvice();
-                case PRUNE -> site.rekindle("prune", site.store().toUri(), site.trust(), "--keep-last=1", "--min-age=0").orFail();
+                case PRUNE ->
+                    site.rekindle("prune", site.store().toUri(), site.trust(), "--keep-last=1", "--min-age=0")
+                            .orFail();
                 case COPY -> {
                     Path copy = Files.createDirectory(site.newPath());
-                    site.rekindle("copy", site.store().toUri(), copy.toUri(), site.trust(), "--sign-key", site.signKey()).orFail();
+                    site.rekindle(
+                                    "copy",
+                                    site.store().toUri(),
+                                    copy.toUri(),
+                                    site.trust(),
+                                    "--sign-key",
+                                    site.signKey())
+                            .orFail();
                     check(copy);
                 }
             }
@@ -144,11 +166,16 @@ class RealHistoriesIT {
         /** Records two states, and notes a time of the first. */
         private void keep() throws Exception {
             var out = new ByteArrayOutputStream();
-            var run = new FutureTask<>(() -> Site.run(work, out, "keep", site.backupFlags(site.store()), "--continuous", "--schedule=@yearly"));
+            var run = new FutureTask<>(() ->
+                    Site.run(work, out, "keep", site.backupFlags(site.store()), "--continuous", "--schedule=@yearly"));
             Map<String, String> atStart = keys;
             Thread thread = Thread.ofPlatform().start(run);
             try {
-                Await.until("keep to record", TIMEOUT, () -> out.toString(UTF_8).contains("\"Recording\""), () -> out.toString(UTF_8));
+                Await.until(
+                        "keep to record",
+                        TIMEOUT,
+                        () -> out.toString(UTF_8).contains("\"Recording\""),
+                        () -> out.toString(UTF_8));
                 awaitRecorded(write(2));
                 times.put(SelectionCases.awaitNextSecond(), keys);
                 awaitRecorded(write(2));
@@ -157,17 +184,30 @@ class RealHistoriesIT {
                 thread.join();
             }
             own = new Stored(own.backup(), keys);
-            for (String line : run.get().out().lines().filter(one -> one.contains("\"BackedUp\"")).toList()) {
+            for (String line : run.get()
+                    .out()
+                    .lines()
+                    .filter(one -> one.contains("\"BackedUp\""))
+                    .toList()) {
                 own = new Stored(atStart, keys);
-                backups.put(Path.of(URI.create(new JsonMapper().readTree(line).path("object").asText())), atStart);
+                backups.put(
+                        Path.of(URI.create(
+                                new JsonMapper().readTree(line).path("object").asText())),
+                        atStart);
             }
         }
 
         private void awaitRecorded(long revision) {
             Instant written = Instant.now();
-            Await.pollSlowly("list to show revision " + revision, TIMEOUT, () -> site.rekindle("list", site.store()).json().at("/logs/0/ranges").valueStream()
-                    .anyMatch(range -> range.path("lastRevision").asLong() == revision
-                            && Instant.parse(range.path("to").asText()).isAfter(written.minusSeconds(2))));
+            Await.pollSlowly(
+                    "list to show revision " + revision,
+                    TIMEOUT,
+                    () -> site.rekindle("list", site.store())
+                            .json()
+                            .at("/logs/0/ranges")
+                            .valueStream()
+                            .anyMatch(range -> range.path("lastRevision").asLong() == revision
+                                    && Instant.parse(range.path("to").asText()).isAfter(written.minusSeconds(2))));
         }
 
         private void restore(boolean newClusterId) {
@@ -221,9 +261,13 @@ class RealHistoriesIT {
             String advice = advice(tryRestore("--from", site.store()));
             if (random.nextBoolean()) {
                 String command = advice.substring(advice.indexOf("rekindle accept ") + "rekindle ".length());
-                site.rekindle(words(command.replace("FILE", site.signKey().toString()))).orFail();
+                site.rekindle(words(command.replace("FILE", site.signKey().toString())))
+                        .orFail();
             } else {
-                site.restore(random.nextBoolean(), random.nextBoolean(), choices(advice).getFirst());
+                site.restore(
+                        random.nextBoolean(),
+                        random.nextBoolean(),
+                        choices(advice).getFirst());
                 keys = rival.get().backup();
                 backUp();
             }
@@ -247,7 +291,9 @@ class RealHistoriesIT {
                 assertThat(served(restore)).as("%s", restore).isEqualTo(wanted.apply(own));
                 return;
             }
-            List<Map<String, String>> offered = choices(advice(restore)).stream().map(flags -> served(tryRestore(flags))).toList();
+            List<Map<String, String>> offered = choices(advice(restore)).stream()
+                    .map(flags -> served(tryRestore(flags)))
+                    .toList();
             assertThat(offered.getFirst()).as("%s", restore).isEqualTo(wanted.apply(rival.get()));
             assertThat(offered.getLast()).as("%s", restore).isEqualTo(wanted.apply(own));
         }
@@ -255,8 +301,12 @@ class RealHistoriesIT {
         void checkEveryBackupAndTime() {
             site.rekindle("verify", "--deep", site.store(), site.trust()).orFail();
             backups.keySet().removeIf(Files::notExists);
-            backups.forEach((backup, state) -> assertThat(served(tryRestore("--from", backup))).as("%s", backup).isEqualTo(state));
-            times.forEach((time, state) -> assertThat(served(tryRestore("--from", site.store(), "--at", time))).as("%s", time).isEqualTo(state));
+            backups.forEach((backup, state) -> assertThat(served(tryRestore("--from", backup)))
+                    .as("%s", backup)
+                    .isEqualTo(state));
+            times.forEach((time, state) -> assertThat(served(tryRestore("--from", site.store(), "--at", time)))
+                    .as("%s", time)
+                    .isEqualTo(state));
         }
 
         private CommandResult tryRestore(Object... source) {
@@ -267,8 +317,12 @@ class RealHistoriesIT {
         private Map<String, String> served(CommandResult restore) {
             JsonNode result = restore.orFail().json();
             return servedByDigest.computeIfAbsent(result.required("sha256").asText(), _ -> {
-                try (EtcdProcess etcd = EtcdProcess.of(Site.VERSION).dataDir(Path.of(result.path("dataDir").asText())).start()) {
-                    return etcd.api().list("/").stream().collect(Collectors.toMap(one -> one.key().text(), one -> one.value().text()));
+                try (EtcdProcess etcd = EtcdProcess.of(Site.VERSION)
+                        .dataDir(Path.of(result.path("dataDir").asText()))
+                        .start()) {
+                    return etcd.api().list("/").stream()
+                            .collect(Collectors.toMap(
+                                    one -> one.key().text(), one -> one.value().text()));
                 }
             });
         }
@@ -281,7 +335,10 @@ class RealHistoriesIT {
     }
 
     private static List<List<String>> choices(String advice) {
-        return CHOICE.matcher(advice).results().map(choice -> words(choice.group(1))).toList();
+        return CHOICE.matcher(advice)
+                .results()
+                .map(choice -> words(choice.group(1)))
+                .toList();
     }
 
     private static List<String> words(String printed) {

@@ -1,39 +1,5 @@
 package dev.rekindle.architecture.stores;
 
-import java.util.concurrent.Future;
-import dev.rekindle.objectstore.ObjectPrefix;
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutorService;
-import dev.rekindle.backup.BackupEvent;
-import java.io.IOException;
-import dev.rekindle.backup.BackupOptions;
-import dev.rekindle.repository.catalogue.SuspectMark;
-import dev.rekindle.etcd.Endpoint;
-import dev.rekindle.objectstore.ObjectKey;
-import dev.rekindle.repository.log.ChangeLog;
-import java.time.InstantSource;
-import java.util.stream.IntStream;
-import java.nio.file.Files;
-import java.util.Map;
-import dev.rekindle.backup.BackupPipeline;
-import dev.rekindle.backup.BackupRequest;
-import java.nio.file.attribute.FileTime;
-import dev.rekindle.repository.encoding.ObjectEncoding;
-import java.util.List;
-import dev.rekindle.drill.DrillRecorder;
-import java.nio.file.Path;
-import java.time.temporal.ChronoUnit;
-import dev.rekindle.testing.Await;
-import java.time.Duration;
-import dev.rekindle.objectstore.file.FileStore;
-import dev.rekindle.backup.BackupListener;
-import java.time.Instant;
-import dev.rekindle.repository.BackupKeys;
-import dev.rekindle.repository.manifest.Manifest;
-import dev.rekindle.etcd.ConnectionOptions;
-import java.util.Optional;
 import static dev.rekindle.architecture.stores.EntryPoints.Question.at;
 import static dev.rekindle.architecture.stores.EntryPoints.Question.before;
 import static dev.rekindle.architecture.stores.EntryPoints.Question.end;
@@ -43,6 +9,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.architecture.stores.EntryPoints.Answer;
 import dev.rekindle.architecture.stores.EntryPoints.Question;
+import dev.rekindle.backup.BackupEvent;
+import dev.rekindle.backup.BackupListener;
+import dev.rekindle.backup.BackupOptions;
+import dev.rekindle.backup.BackupPipeline;
+import dev.rekindle.backup.BackupRequest;
+import dev.rekindle.drill.DrillRecorder;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Endpoint;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.file.FileStore;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.SuspectMark;
+import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.testing.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 
 /** The rows of {@link SelectionTableIT}. Each scenario has its own etcd and store, and asks its questions on the way. */
 final class SelectionCases {
@@ -67,8 +67,14 @@ final class SelectionCases {
     /** Runs the scenarios side by side, because they mostly wait. */
     static Map<String, List<Answer>> askAll(EntryPoints entryPoints, Path work) throws Exception {
         List<Scenario> scenarios = List.of(
-                SelectionCases::oneEtcd, SelectionCases::emptied, SelectionCases::undone, SelectionCases::untrustedBackups,
-                SelectionCases::restored, SelectionCases::twoEtcds, SelectionCases::severalNodes, SelectionCases::slowBackup,
+                SelectionCases::oneEtcd,
+                SelectionCases::emptied,
+                SelectionCases::undone,
+                SelectionCases::untrustedBackups,
+                SelectionCases::restored,
+                SelectionCases::twoEtcds,
+                SelectionCases::severalNodes,
+                SelectionCases::slowBackup,
                 SelectionCases::damagedBase);
         var runs = new ArrayList<Future<Map<String, List<Answer>>>>();
         try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
@@ -101,7 +107,13 @@ final class SelectionCases {
             write("d", recorder);
         }
         Instant past = awaitNextSecond();
-        ask("log after backup b", latest(), end(), at("time of c", time), at("revision of c", revision), at("past the end", past));
+        ask(
+                "log after backup b",
+                latest(),
+                end(),
+                at("time of c", time),
+                at("revision of c", revision),
+                at("past the end", past));
     }
 
     private void emptied() throws Exception {
@@ -188,7 +200,12 @@ final class SelectionCases {
                         ConnectionOptions.DEFAULTS,
                         BackupKeys.named(ObjectPrefix.ROOT, "slow", Instant.now()),
                         BackupOptions.DEFAULTS,
-                        new Manifest.Subject(Optional.of("slow"), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
+                        new Manifest.Subject(
+                                Optional.of("slow"),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty()),
                         new Manifest.Tool("rekindle", "test")));
         ask("backup b across T", before("before T", during.getFirst()), at("time T", during.getFirst()));
     }
@@ -223,13 +240,16 @@ final class SelectionCases {
 
     private void ask(String name, Question... questions) throws Exception {
         for (Question question : questions) {
-            answers.put(name + ": " + question.name(), entryPoints.ask(site, question, revision -> states.getOrDefault(revision, "revision " + revision)));
+            answers.put(
+                    name + ": " + question.name(),
+                    entryPoints.ask(site, question, revision -> states.getOrDefault(revision, "revision " + revision)));
         }
     }
 
     private void askWithAndWithoutRecords(String name) throws Exception {
         ask(name, latest());
-        Path records = site.store().resolve(BackupKeys.historyOf(ObjectPrefix.ROOT).value());
+        Path records =
+                site.store().resolve(BackupKeys.historyOf(ObjectPrefix.ROOT).value());
         Path aside = Files.move(records, site.newPath());
         ask(name + ", no record", latest());
         Files.move(aside, records);
@@ -237,7 +257,9 @@ final class SelectionCases {
 
     private long write(String state) {
         long revision = site.etcd().api().put(EntryPoints.STATE, state);
-        assertThat(states.put(revision, state)).as("another state with this revision").isNull();
+        assertThat(states.put(revision, state))
+                .as("another state with this revision")
+                .isNull();
         return revision;
     }
 
@@ -263,7 +285,11 @@ final class SelectionCases {
     private DrillRecorder record(Site source, String subdirectory) throws Exception {
         Path directory = Files.createDirectories(site.store().resolve(subdirectory));
         var recorder = new DrillRecorder(
-                new ChangeLog(store, new ObjectPrefix(subdirectory)), ObjectEncoding.PLAIN, site.signer(), source.etcd().clientUrl(), ConnectionOptions.DEFAULTS);
+                new ChangeLog(store, new ObjectPrefix(subdirectory)),
+                ObjectEncoding.PLAIN,
+                site.signer(),
+                source.etcd().clientUrl(),
+                ConnectionOptions.DEFAULTS);
         recorder.takeBase(() -> source.backUp(directory));
         return recorder;
     }
@@ -287,7 +313,8 @@ final class SelectionCases {
     /** Returns a whole second that is at least one second away, once it has passed. */
     static Instant awaitNextSecond() {
         Instant second = Instant.now().plusSeconds(2).truncatedTo(ChronoUnit.SECONDS);
-        Await.until("the next second", Duration.ofMinutes(1), () -> Instant.now().isAfter(second.plusMillis(10)));
+        Await.until(
+                "the next second", Duration.ofMinutes(1), () -> Instant.now().isAfter(second.plusMillis(10)));
         return second;
     }
 }

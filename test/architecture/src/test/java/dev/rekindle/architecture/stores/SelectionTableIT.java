@@ -1,20 +1,21 @@
 package dev.rekindle.architecture.stores;
 
-import java.util.concurrent.TimeUnit;
-import java.util.Map;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Timeout;
-import java.util.List;
-import dev.rekindle.testing.kubernetes.ApiServer;
-import java.util.LinkedHashMap;
-import java.nio.file.Path;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
-import dev.rekindle.testing.kubernetes.KubernetesApi;
-import dev.rekindle.testing.kubernetes.TestNamespace;
-import org.junit.jupiter.api.DynamicTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import dev.rekindle.testing.kubernetes.ApiServer;
+import dev.rekindle.testing.kubernetes.KubernetesApi;
+import dev.rekindle.testing.kubernetes.TestNamespace;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Asks every entry point for the same states of the same stores. They may differ only as {@link #TABLE} says. */
 @ApiServer
@@ -74,7 +75,8 @@ class SelectionTableIT {
 
     @TestFactory
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
-    Stream<DynamicTest> entryPointsAgree(KubernetesApi api, TestNamespace namespace, @TempDir Path work) throws Exception {
+    Stream<DynamicTest> entryPointsAgree(KubernetesApi api, TestNamespace namespace, @TempDir Path work)
+            throws Exception {
         Map<String, List<EntryPoints.Answer>> answers;
         try (var operator = new Operator(api.client(), namespace.name(), work);
                 var entryPoints = new EntryPoints(operator, namespace.name(), work)) {
@@ -88,9 +90,11 @@ class SelectionTableIT {
 
         assertThat(answers.keySet()).containsExactlyInAnyOrderElementsOf(expected.keySet());
         return expected.keySet().stream()
-                .map(row -> dynamicTest(row, () -> assertThat(answers.get(row))
-                        .as("%s", answers.get(row))
-                        .map(EntryPoints.Answer::cell)
-                        .isEqualTo(expected.get(row))));
+                .map(row -> dynamicTest(
+                        row,
+                        () -> assertThat(answers.get(row))
+                                .as("%s", answers.get(row))
+                                .map(EntryPoints.Answer::cell)
+                                .isEqualTo(expected.get(row))));
     }
 }

@@ -1,33 +1,33 @@
 package dev.rekindle.architecture.stores;
 
-import dev.rekindle.cli.terminal.Streams.Screen;
-import dev.rekindle.testing.EtcdProcess;
-import dev.rekindle.objectstore.ObjectPrefix;
-import dev.rekindle.testing.CommandResult;
-import dev.rekindle.testing.EtcdVersion;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.io.ByteArrayOutputStream;
-import java.nio.file.Files;
-import java.util.Map;
-import java.util.stream.Stream;
-import java.util.List;
-import dev.rekindle.cli.Rekindle;
-import dev.rekindle.cli.terminal.Streams;
-import java.nio.file.Path;
-import java.time.Duration;
-import dev.rekindle.objectstore.file.FileStore;
-import java.util.concurrent.atomic.AtomicInteger;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.time.Instant;
-import java.io.InputStream;
-import dev.rekindle.repository.manifest.ManifestSigner;
-import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.rekindle.cli.Rekindle;
+import dev.rekindle.cli.terminal.Streams;
+import dev.rekindle.cli.terminal.Streams.Screen;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.repository.catalogue.StoredHistory;
 import dev.rekindle.repository.history.HistoryRecord;
+import dev.rekindle.repository.manifest.ManifestSigner;
+import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.EtcdProcess;
+import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /** A real etcd that is backed up to a directory, with signatures. The command line runs in this JVM. */
 final class Site implements AutoCloseable {
@@ -55,7 +55,17 @@ final class Site implements AutoCloseable {
     /** Returns the public key. */
     static String generateKeys(Path work) throws IOException {
         Path key = work.resolve("sign.pub");
-        run(work, new ByteArrayOutputStream(), "key", "generate", "--signing", "--private", work.resolve("sign.key"), "--public", key).orFail();
+        run(
+                        work,
+                        new ByteArrayOutputStream(),
+                        "key",
+                        "generate",
+                        "--signing",
+                        "--private",
+                        work.resolve("sign.key"),
+                        "--public",
+                        key)
+                .orFail();
         return Files.readString(key);
     }
 
@@ -88,11 +98,23 @@ final class Site implements AutoCloseable {
     }
 
     Path backUp(Path directory) {
-        return directory.resolve(rekindle("backup", backupFlags(directory)).orFail().json().path("key").asText());
+        return directory.resolve(rekindle("backup", backupFlags(directory))
+                .orFail()
+                .json()
+                .path("key")
+                .asText());
     }
 
     List<Object> backupFlags(Path directory) {
-        return List.of("--endpoints", etcd.clientUrl(), "--to", directory.toUri(), "--name", newName(), "--sign-key", signKey());
+        return List.of(
+                "--endpoints",
+                etcd.clientUrl(),
+                "--to",
+                directory.toUri(),
+                "--name",
+                newName(),
+                "--sign-key",
+                signKey());
     }
 
     /** Restarts etcd without its data. The cluster ID stays. */
@@ -105,9 +127,16 @@ final class Site implements AutoCloseable {
         Path data = newPath();
         tokenBeforeRestore = token;
         token = newClusterId ? newName() : token;
-        rekindle("restore", List.of(source), trust(), "--data-dir=" + data, "--name=" + member.name(),
-                        "--initial-cluster=" + member.initialCluster(), "--initial-advertise-peer-urls=" + member.peerUrl(),
-                        "--initial-cluster-token=" + token, bump ? List.of("--bump-revision=1000000000", "--mark-compacted") : List.of())
+        rekindle(
+                        "restore",
+                        List.of(source),
+                        trust(),
+                        "--data-dir=" + data,
+                        "--name=" + member.name(),
+                        "--initial-cluster=" + member.initialCluster(),
+                        "--initial-advertise-peer-urls=" + member.peerUrl(),
+                        "--initial-cluster-token=" + token,
+                        bump ? List.of("--bump-revision=1000000000", "--mark-compacted") : List.of())
                 .orFail();
         replaceData(data);
     }
@@ -132,7 +161,11 @@ final class Site implements AutoCloseable {
     }
 
     private EtcdProcess start(Path data) {
-        return EtcdProcess.of(VERSION).plan(member).dataDir(data).flags("--initial-cluster-token=" + token).start();
+        return EtcdProcess.of(VERSION)
+                .plan(member)
+                .dataDir(data)
+                .flags("--initial-cluster-token=" + token)
+                .start();
     }
 
     /** Runs a command with {@code -o json}. A list stands for its elements. */
@@ -142,12 +175,16 @@ final class Site implements AutoCloseable {
 
     /** Runs a command whose output can be read meanwhile. It takes {@code work} for the node's file system. */
     static CommandResult run(Path work, ByteArrayOutputStream out, Object... words) {
-        List<String> arguments = flatten(List.of(List.of(words), "--output=json")).toList();
+        List<String> arguments =
+                flatten(List.of(List.of(words), "--output=json")).toList();
         var err = new ByteArrayOutputStream();
         Map<String, String> environment = Map.of("REKINDLE_NODE_ROOT", work.toString(), "TMPDIR", work.toString());
         Instant start = Instant.now();
-        int exit = Rekindle.run(arguments, new Streams(InputStream.nullInputStream(), out, err, Screen.PLAIN, environment, _ -> Optional.empty()));
-        return new CommandResult(arguments, exit, out.toString(UTF_8), err.toString(UTF_8), Duration.between(start, Instant.now()));
+        int exit = Rekindle.run(
+                arguments,
+                new Streams(InputStream.nullInputStream(), out, err, Screen.PLAIN, environment, _ -> Optional.empty()));
+        return new CommandResult(
+                arguments, exit, out.toString(UTF_8), err.toString(UTF_8), Duration.between(start, Instant.now()));
     }
 
     /** Parses the output of a command that may have failed. */

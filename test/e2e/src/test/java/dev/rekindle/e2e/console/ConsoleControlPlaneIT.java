@@ -94,8 +94,7 @@ class ConsoleControlPlaneIT {
         tab.screenshot("control-plane").assertAccessible().follow("Restore").assertAccessible();
         assertThat(tab.text("main")).contains("On m1", "On m3", "--join", "--recovery-file FILE --latest");
         assertThat(tab.press("Copy the command for m2").clipboard())
-                .isEqualTo(
-                        "/var/lib/rekindle/.rekindle-bin/rekindle node restore --latest");
+                .isEqualTo("/var/lib/rekindle/.rekindle-bin/rekindle node restore --latest");
 
         assertThat(tab.open(PAGE).follow("control-plane-m3-1").text("#facts")).contains("backup-1.files.tar.gz on m3");
         assertThat(tab.expand("Bring back a part").text("#recover"))

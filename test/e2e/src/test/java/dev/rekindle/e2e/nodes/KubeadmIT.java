@@ -132,7 +132,8 @@ class KubeadmIT {
             cluster.run("m1", UNDO);
             cluster.run("m1", page("Back up", 0) + " --name manual");
 
-            assertThat(cluster.run("m1", "rekindle drill --from /var/lib/rekindle").out())
+            assertThat(cluster.run("m1", "rekindle drill --from /var/lib/rekindle")
+                            .out())
                     .containsPattern("Secrets read [1-9]");
             // The recorder needs some seconds to get past that backup.
             CommandResult planned = cluster.run("m1", """
@@ -150,11 +151,11 @@ class KubeadmIT {
             cluster.run("m1", RESTORE + agreed);
             // A restored etcd has a revision of ten digits or more.
             Pattern emptied = Pattern.compile("backed up: .*, revision \\d{1,9},");
-            LongSupplier backups = () -> emptied.matcher(keep.output()).results().count();
+            LongSupplier backups =
+                    () -> emptied.matcher(keep.output()).results().count();
             long before = backups.getAsLong();
             cluster.loseData("m1");
-            Await.pollSlowly(
-                    "a backup of the empty etcd", TIMEOUT, () -> backups.getAsLong() > before, keep::output);
+            Await.pollSlowly("a backup of the empty etcd", TIMEOUT, () -> backups.getAsLong() > before, keep::output);
 
             assertThat(advice(cluster.tryRun("m1", end + agreed))).contains("--from");
             cluster.run("m1", advice(cluster.tryRun("m1", RESTORE + agreed)) + " --yes");
@@ -165,8 +166,11 @@ class KubeadmIT {
 
     /** Returns the first command that the refusal of an ambiguous backup prints. */
     private static String advice(CommandResult refused) {
-        assertThat(refused.json().at("/error/reason").asText()).as(refused.toString()).isEqualTo("BackupAmbiguous");
-        Matcher command = Pattern.compile("rekindle node restore [^(]+").matcher(refused.json().at("/error/next").asText());
+        assertThat(refused.json().at("/error/reason").asText())
+                .as(refused.toString())
+                .isEqualTo("BackupAmbiguous");
+        Matcher command = Pattern.compile("rekindle node restore [^(]+")
+                .matcher(refused.json().at("/error/next").asText());
         assertThat(command.find()).as(refused.toString()).isTrue();
         return command.group();
     }
