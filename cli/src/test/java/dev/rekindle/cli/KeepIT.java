@@ -1,5 +1,9 @@
 package dev.rekindle.cli;
 
+import java.util.Optional;
+import dev.rekindle.repository.select.Repository;
+import dev.rekindle.repository.select.Selector;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -109,8 +113,7 @@ class KeepIT {
             keep.process().destroy();
 
             assertThat(keep.await(DEADLINE).exit()).isEqualTo(TERMINATED);
-            assertThat(LogIndex.read(new ChangeLog(store, ObjectPrefix.ROOT))
-                            .resolve(new RestorePoint.AtEnd())
+            assertThat(new Repository(store, ObjectPrefix.ROOT, Optional.empty(), List.of()).resolve(new Selector.At(new RestorePoint.AtEnd()), Set.of())
                             .revision())
                     .isEqualTo(revision);
             assertThat(metrics).content().containsPattern("etcd_backup_continuous_recording.* 0\n");

@@ -57,10 +57,17 @@ public final class History {
         }
         oldestFirst.stream()
                 .filter(one -> one.clusterId().equals(record.clusterId()))
-                .filter(one -> record.uniqueClusterId() || !one.from().isBefore(record.time()))
+                .map(one -> isAcceptedWithin(record, one) ? one.at(record.time(), record.revision()) : one)
+.filter(one -> record.uniqueClusterId() || !one.from().isBefore(record.time()))
                 .findFirst()
                 .filter(first -> first.firstRevision() >= record.revision())
                 .ifPresent(first -> intended.put(record, first));
+    }
+
+    /** A timeline carries an acceptance on when the accepted backup is gone. */
+    private static boolean isAcceptedWithin(HistoryRecord record, Observation one) {
+        return record.kind() == HistoryRecord.Kind.ACCEPTED && one.from().isBefore(record.time()) && one.to().isAfter(record.time())
+                && one.firstRevision() <= record.revision() && record.revision() <= one.lastRevision();
     }
 
     private void numberLines() {
@@ -169,7 +176,7 @@ public final class History {
                 .filter(one -> one.isSameCluster(state) && !one.from().isAfter(state.from()))
                 .max(Comparator.comparing(Observation::from));
         return notUndone.stream()
-                .filter(one -> start.isEmpty() || one.equals(start.get()) || one.outlastsStartOf(start.get()));
+                .filter(one -> start.isEmpty() || one.equals(start.get()) || one.clearlyOutlastsStartOf(start.get()));
     }
 
     /** Returns where the cluster that began with {@code first} did not continue what came before, oldest first. */
@@ -238,9 +245,27 @@ public final class History {
             keep.accept(newest, "the last backup before a restore that was undone");
         }
         keepBeforeRegressions(backups, keep);
-        List<Observation> past = relevantTo(newest).toList();
-        for (Doubt doubt : breaks(
-                past, past.stream().filter(newest::isSameCluster).findFirst().orElse(newest))) {
+for (var last = Optional.of(newest); last.isPresent(); ) {
+last = keepAroundBreaks(last.get(), keep);
+}
+        if (alternation().isPresent()) {
+            for (int i = 1; i < backups.size(); i++) {
+                if (!backups.get(i - 1).isSameCluster(backups.get(i))) {
+                    keep.accept(backups.get(i - 1), beforeSwitch(backups.get(i - 1)));
+                }
+            }
+            backups.stream()
+                    .collect(Collectors.groupingBy(Observation::clusterId))
+                    .values()
+                    .forEach(own -> keepBeforeRegressions(own, keep));
+        }
+    }
+
+    /** Returns the last backup of the cluster before, which may be in doubt too, unless a record or a bump shows a restore. */
+    private Optional<Observation> keepAroundBreaks(Observation newest, BiConsumer<Observation, String> keep) {
+        List<Observation> past = relevantTo(newest).filter(one -> !one.from().isAfter(newest.from())).toList();
+        List<Doubt> breaks = breaks(past, past.stream().filter(newest::isSameCluster).findFirst().orElse(newest));
+        for (Doubt doubt : breaks) {
             if (doubt.kind() == Doubt.Kind.NEW_CLUSTER) {
                 keep.accept(doubt.other(), beforeSwitch(doubt.other()));
             } else {
@@ -254,17 +279,10 @@ public final class History {
                         .ifPresent(evidence -> keep.accept(evidence, "shows that etcd's revision went back"));
             }
         }
-        if (alternation().isPresent()) {
-            for (int i = 1; i < backups.size(); i++) {
-                if (!backups.get(i - 1).isSameCluster(backups.get(i))) {
-                    keep.accept(backups.get(i - 1), beforeSwitch(backups.get(i - 1)));
-                }
-            }
-            backups.stream()
-                    .collect(Collectors.groupingBy(Observation::clusterId))
-                    .values()
-                    .forEach(own -> keepBeforeRegressions(own, keep));
-        }
+        return breaks.stream().findFirst()
+                .filter(first -> first.subject().firstRevision() - first.other().lastRevision() < MIN_BUMP)
+                .map(Doubt::other)
+                .filter(before -> !before.isSameCluster(newest) && before.from().isBefore(newest.from()));
     }
 
     private static String beforeSwitch(Observation backup) {

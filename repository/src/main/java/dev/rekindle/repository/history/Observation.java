@@ -7,7 +7,7 @@ import java.time.Instant;
  * What a backup or a timeline shows of an etcd.
  *
  * @param name unique, and fit for a message
- * @param writer the times of observations with the same directory and writer are taken to be from one clock
+ * @param writer the member of a backup, or empty for a timeline. Members that share a directory may each have a clock of their own.
  */
 public record Observation(
         String name,
@@ -32,9 +32,8 @@ public record Observation(
 
     /** Returns whether this is later than the other, and yet has a lower revision. */
     boolean wentBackFrom(Observation earlier) {
-        boolean mayBeSkew = isSameCluster(earlier)
-                && !isFarBelow(earlier)
-                && !(directory.equals(earlier.directory) && writer.equals(earlier.writer));
+        boolean sameClock = directory.equals(earlier.directory) && (writer.equals(earlier.writer) || writer.isEmpty() || earlier.writer.isEmpty());
+boolean mayBeSkew = !sameClock && isSameCluster(earlier) && !isFarBelow(earlier);
         return firstRevision < earlier.lastRevision
                 && earlier.to.plus(mayBeSkew ? CLOCK_TOLERANCE : Duration.ZERO).isBefore(from);
     }
@@ -46,6 +45,11 @@ public record Observation(
 
     /** Returns whether this was still seen after the other had begun. */
     boolean outlastsStartOf(Observation other) {
+        return to.isAfter(other.from);
+    }
+
+    /** Returns the same, but allows for another node's clock. */
+    boolean clearlyOutlastsStartOf(Observation other) {
         boolean mayBeSkew = !directory.equals(other.directory) && from.isBefore(other.from);
         return to.isAfter(other.from.plus(mayBeSkew ? CLOCK_TOLERANCE : Duration.ZERO));
     }

@@ -40,7 +40,7 @@ public final class LogOutline {
         return new Observation(
                 "timeline " + first.id().timeline() + (directory.isEmpty() ? "" : " of " + directory),
                 directory,
-                "recorder",
+                "",
                 first.clusterId(),
                 first.start(),
                 last.end(),

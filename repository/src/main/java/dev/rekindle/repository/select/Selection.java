@@ -79,7 +79,7 @@ public final class Selection {
     /** Clocks tell the newest line. Within it revisions decide, which no clock can get wrong. */
     private Candidate newest(List<Candidate> newestFirst) {
         return newestFirst.stream()
-                .filter(each ->
+                .takeWhile(each ->
                         history.isSameLine(each.source(), newestFirst.getFirst().source()))
                 .max(Comparator.comparingLong(Candidate::revision)
                         .thenComparing(Candidate::covers)
@@ -362,7 +362,9 @@ public final class Selection {
     private Candidate checkPoint(Candidate chosen) throws RefusalException {
         boolean refuses = rules.contains(Rule.REFUSE_DOUBTFUL_POINT);
         if (!isUndone(chosen)) {
-            checkDoubt(doubt(chosen), chosen, refuses);
+            // A later backup of the same state may have been accepted.
+Candidate last = where(each -> each.revision() == chosen.revision() && history.isSameLine(each.source(), chosen.source())).getFirst();
+checkDoubt(doubt(chosen).filter(_ -> doubt(last).isPresent()), chosen, refuses);
         } else if (refuses) {
             throw undone(chosen);
         } else {

@@ -209,7 +209,7 @@ public final class Oracle {
             return store.isKnownUndone(point.life()) ? Outcome.UNWANTED_AND_NAMED : Outcome.EXEMPT_UNOBSERVED;
         }
         Optional<Point> before = store.visiblePredecessor(point.life());
-        if (before.isEmpty()) {
+        if (before.isEmpty() || store.continuesRestore(point)) {
             return Outcome.EXEMPT_UNOBSERVED;
         }
         require(
