@@ -187,7 +187,7 @@ public final class LogIndex {
                         .or(() -> runs.stream().findFirst())
                         .map(run -> run.first().id().timeline());
                 runs.stream()
-                        .filter(run -> run.spans(manifest))
+                        .filter(run -> run.spans(manifest) && !wentBackBetween(manifest, run))
                         .filter(run -> run.distance(manifest).isZero()
                                 || timeline.equals(Optional.of(run.first().id().timeline())))
                         .forEach(run -> bases.computeIfAbsent(run, _ -> new ArrayList<>())
@@ -204,6 +204,19 @@ public final class LogIndex {
             return List.copyOf(parts);
         });
         return knownParts;
+    }
+
+    /** Returns whether etcd lost revisions between a backup and the start of a run. The backup then fits the run only by its number. */
+    private boolean wentBackBetween(Manifest backup, SegmentRun run) {
+        Instant start = run.first().start();
+        long revision = run.first().marks().getFirst().revision();
+        return backup.time().finished().isBefore(start)
+                && backups.stream()
+                        .map(LogIndex::manifest)
+                        .anyMatch(later -> later.source().clusterId().equals(backup.source().clusterId())
+                                && later.time().started().isAfter(backup.time().finished())
+                                && later.time().finished().isBefore(start)
+                                && later.snapshot().bootRevision() > revision);
     }
 
     private static Range range(SegmentRun run, CatalogueEntry base) throws IOException {

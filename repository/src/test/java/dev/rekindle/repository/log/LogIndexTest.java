@@ -79,6 +79,16 @@ class LogIndexTest {
     }
 
     @Test
+    void pinsNoBaseFromBeforeALossThatRepeatsTheFirstRevision() throws IOException {
+        written.backup(-30, 100);
+        written.backup(-20, 500);
+        ObjectKey afterLoss = written.backup(-10, 100);
+        written.timeline(0, 100, 1);
+
+        assertThat(LogRetention.plan(written.index(), at(60), Duration.ofDays(1)).bases()).containsExactly(afterLoss);
+    }
+
+    @Test
     void namesBothBoundsOfAPause() throws IOException {
         written.timeline(0, 100, 1);
         written.backup(0, 100);
