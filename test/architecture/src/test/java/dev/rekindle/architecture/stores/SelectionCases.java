@@ -93,6 +93,8 @@ final class SelectionCases {
         backUp("b");
         ask("no log", latest(), end(), at("time of b", awaitNextSecond()));
 
+        // The recorder asks for no base if a recent backup has the present revision.
+        write("b");
         long revision;
         Instant time;
         try (DrillRecorder recorder = record(site, "")) {
