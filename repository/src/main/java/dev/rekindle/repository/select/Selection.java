@@ -22,10 +22,7 @@ import java.util.stream.Stream;
 
 /** Decides which state to restore (docs/explanation/selection.md). It reads nothing, and every program uses it. */
 public final class Selection {
-    private static final int MAX_NAMED = 8;
-
-    /** The recorder of a quiet etcd stores the time every five minutes. */
-    private static final Duration QUIET_PERIOD = Duration.ofMinutes(6);
+    static final int MAX_NAMED = 8;
 
     private static final Comparator<Candidate> BY_TIME = Comparator.comparing(Candidate::time)
             .thenComparing(each -> each.source().name());
@@ -40,12 +37,14 @@ public final class Selection {
 
     private final Inventory inventory;
     private final History history;
+    private final MissingPoint missing;
     private final Set<Rule> rules;
     private final List<String> warnings = new ArrayList<>();
 
     private Selection(Inventory inventory, Set<Rule> rules) {
         this.inventory = inventory;
         this.history = inventory.history();
+        this.missing = new MissingPoint(inventory);
         this.rules = rules;
     }
 
@@ -161,7 +160,7 @@ public final class Selection {
 
     private Candidate atEnd() throws RefusalException {
         if (where(Candidate::covers).isEmpty() && !rules.contains(Rule.FALL_BACK)) {
-            throw new RefusalException(Kind.NOT_RECORDED, noChanges(), around(Instant.MAX));
+            throw new RefusalException(Kind.NOT_RECORDED, missing.noChanges(), around(Instant.MAX));
         }
         Candidate chosen = latest(_ -> true, Instant.MAX);
         for (Inventory.Log log : inventory.logs()) {
@@ -180,7 +179,7 @@ public final class Selection {
             }
         }
         if (chosen.isBackup()) {
-            warnings.add((inventory.logs().isEmpty() ? noChanges() : "no restorable change is newer")
+            warnings.add((inventory.logs().isEmpty() ? missing.noChanges() : "no restorable change is newer")
                     + ", so the last full backup is used: " + chosen.describe());
         }
         return chosen;
@@ -196,13 +195,13 @@ public final class Selection {
         // A backup or another node's log may have seen more of a pause.
         Candidate chosen = found.moment().pause().isEmpty()
                 ? found
-                : newest(where(each -> history.isSameLine(each.source(), found.source())
+                : newest(where(each -> each.source().clusterId().equals(found.source().clusterId()) && each.revision() >= found.revision() && each.revision() <= found.source().lastRevision()
                         && !each.state().to().isAfter(time)));
         found.moment()
                 .pause()
                 .map(pause -> chosen.equals(found) ? pause : earlier("the recording paused at " + time, chosen))
                 .ifPresent(warnings::add);
-        return checkPoint(chosen);
+        return checkPoint(chosen, doubt(chosen));
     }
 
     private void requireOneEtcdAt(Instant time, List<Candidate> covering, Candidate found) throws RefusalException {
@@ -218,7 +217,7 @@ public final class Selection {
     }
 
     private Candidate beforeUnrecorded(Instant time) throws RefusalException {
-        RefusalException refusal = unrecorded(time);
+        RefusalException refusal = missing.refuse(time, around(time));
         if (!rules.contains(Rule.FALL_BACK)) {
             throw refusal;
         }
@@ -238,54 +237,6 @@ public final class Selection {
     private static String earlier(String cause, Candidate chosen) {
         return cause + ", so the last " + (chosen.isBackup() ? "full backup" : "recorded state")
                 + " up to that time is used: " + chosen.describe();
-    }
-
-    private RefusalException unrecorded(Instant time) {
-        List<RestoreWindow.Range> ranges = ranges(inventory.candidates()).toList();
-        if (ranges.isEmpty()) {
-            return new RefusalException(Kind.NOT_RECORDED, noChanges(), around(time));
-        }
-        Optional<Instant> earlier = ranges.stream()
-                .map(RestoreWindow.Range::to)
-                .filter(time::isAfter)
-                .max(Comparator.naturalOrder());
-        Optional<Instant> later = ranges.stream()
-                .map(RestoreWindow.Range::from)
-                .filter(time::isBefore)
-                .min(Comparator.naturalOrder());
-        Optional<String> gap = inventory.logs().stream()
-                .flatMap(log -> log.gaps().stream())
-                .filter(each -> !time.isBefore(each.from())
-                        && (later.isEmpty() ? !each.from().isBefore(earlier.orElse(time)) : !time.isAfter(each.to())))
-                .findFirst()
-                .map(each -> "in a gap: " + each.cause());
-        if (gap.isEmpty() && later.isEmpty()) {
-            Instant end = earlier.orElseThrow();
-            return new RefusalException(
-                    Kind.AFTER_THE_END,
-                    time + " is after the last recorded time, " + end
-                            + (time.isBefore(end.plus(QUIET_PERIOD))
-                                    ? ": the recorder has stopped, or etcd is quiet and its log is extended only every few minutes"
-                                    : ""),
-                    around(time));
-        }
-        return new RefusalException(
-                Kind.NOT_RECORDED,
-                time + " is " + gap.orElse(earlier.isEmpty() ? "before the first recorded time" : "in a gap")
-                        + " (the nearest recorded time is "
-                        + Stream.concat(earlier.stream(), later.stream())
-                                .map(Instant::toString)
-                                .collect(Collectors.joining(" or "))
-                        + ")",
-                around(time));
-    }
-
-    private String noChanges() {
-        return inventory.logs().stream()
-                .flatMap(log -> log.gaps().stream())
-                .findFirst()
-                .map(gap -> "no change in " + inventory.location() + " can be restored: " + gap.cause())
-                .orElse(inventory.location() + " has no change log of a continuous backup");
     }
 
     /** Returns the nearest states before and after a time. */
@@ -308,11 +259,11 @@ public final class Selection {
             throw new RefusalException(
                     Kind.NOT_RECORDED,
                     logged.isEmpty()
-                            ? noChanges()
+                            ? missing.noChanges()
                             : "revision " + point.revision()
                                     + point.timeline()
                                             .map(name -> " of timeline " + KeySyntax.quoted(name))
-                                            .orElse("") + " cannot be restored: the log has " + describeRanges(logged),
+                                            .orElse("") + " cannot be restored: the log has " + MissingPoint.describeRanges(logged),
                     where(_ -> true).stream()
                             .min(Comparator.comparingLong(each -> Math.abs(each.revision() - point.revision())))
                             .stream()
@@ -326,7 +277,9 @@ public final class Selection {
                 each -> !each.isBackup()
                         && each.source().directory().equals(chosen.source().directory())
                         && !each.source().equals(chosen.source()));
-        return point.timeline().isPresent() ? chosen : checkPoint(chosen);
+        // A later backup of the same state may have been accepted.
+Candidate last = where(each -> each.revision() == chosen.revision() && history.isSameLine(each.source(), chosen.source())).getFirst();
+return point.timeline().isPresent() ? chosen : checkPoint(chosen, doubt(chosen).filter(_ -> doubt(last).isPresent()));
     }
 
     private void requireOneHistory(List<Candidate> found, String what, Predicate<Candidate> differs)
@@ -346,25 +299,11 @@ public final class Selection {
         }
     }
 
-    private static Stream<RestoreWindow.Range> ranges(List<Candidate> some) {
-        return some.stream().flatMap(each -> each.range().stream()).distinct();
-    }
-
-    private static String describeRanges(List<Candidate> some) {
-        return ranges(some)
-                .limit(MAX_NAMED)
-                .map(range ->
-                        range.firstRevision() + " to " + range.lastRevision() + " in timeline " + range.timeline())
-                .collect(Collectors.joining(", "));
-    }
-
     /** The state is the one that was asked for, but its etcd may not be the one that the user has in mind. */
-    private Candidate checkPoint(Candidate chosen) throws RefusalException {
+    private Candidate checkPoint(Candidate chosen, Optional<Doubt> doubt) throws RefusalException {
         boolean refuses = rules.contains(Rule.REFUSE_DOUBTFUL_POINT);
         if (!isUndone(chosen)) {
-            // A later backup of the same state may have been accepted.
-Candidate last = where(each -> each.revision() == chosen.revision() && history.isSameLine(each.source(), chosen.source())).getFirst();
-checkDoubt(doubt(chosen).filter(_ -> doubt(last).isPresent()), chosen, refuses);
+            checkDoubt(doubt, chosen, refuses);
         } else if (refuses) {
             throw undone(chosen);
         } else {

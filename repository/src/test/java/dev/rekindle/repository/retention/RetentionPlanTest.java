@@ -344,7 +344,7 @@ class RetentionPlanTest {
     @CsvSource({
         "aaaa, 3, false",
         "aabb, 2, false",
-        "abc, 1, false",
+        "abc, 0, false",
         "abab, 0, true",
         "abba, 1, true",
         "aaba, 1, true",

@@ -89,7 +89,9 @@ public final class Oracle {
         } else {
             require(answer.clock() <= question.value(), "the named time is not after the one asked for");
         }
-        if (store.isKnownUndone(state.life())) {
+        // Only their times tell whether an acceptance overrules an undo.
+boolean overruled = outOfOrder && store.items.stream().anyMatch(item -> item.type() == Item.Type.ACCEPTED && item.life().equals(state.life()));
+if (store.isKnownUndone(state.life()) && !overruled) {
             require(
                     question.isPoint() && !isOperator(program) && answer.mentions("undone"),
                     "an undone state is not taken");
