@@ -1,9 +1,5 @@
 package dev.rekindle.cli;
 
-import java.util.Optional;
-import dev.rekindle.repository.select.Repository;
-import dev.rekindle.repository.select.Selector;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -11,9 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.file.FileStore;
-import dev.rekindle.repository.log.ChangeLog;
-import dev.rekindle.repository.log.LogIndex;
 import dev.rekindle.repository.log.RestorePoint;
+import dev.rekindle.repository.select.Repository;
+import dev.rekindle.repository.select.Selector;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
@@ -30,6 +26,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -113,7 +111,8 @@ class KeepIT {
             keep.process().destroy();
 
             assertThat(keep.await(DEADLINE).exit()).isEqualTo(TERMINATED);
-            assertThat(new Repository(store, ObjectPrefix.ROOT, Optional.empty(), List.of()).resolve(new Selector.At(new RestorePoint.AtEnd()), Set.of())
+            assertThat(new Repository(store, ObjectPrefix.ROOT, Optional.empty(), List.of())
+                            .resolve(new Selector.At(new RestorePoint.AtEnd()), Set.of())
                             .revision())
                     .isEqualTo(revision);
             assertThat(metrics).content().containsPattern("etcd_backup_continuous_recording.* 0\n");

@@ -182,10 +182,11 @@ public final class CheckProcess implements RestoredEtcdChecks.RestoredEtcd {
 
     /** Returns the reason code for a failure of the step at a position. */
     static String reasonOf(int position) {
-        if (position >= Check.values().length) {
+        List<Check> inOrder = List.of(Check.values());
+        if (position >= inOrder.size()) {
             return DrillReason.CHECK_FAILED.toString();
         }
-        return switch (Check.values()[position]) {
+        return switch (inOrder.get(position)) {
             case BOOT -> Reason.BOOT_FAILED.toString();
             case WRITES -> Reason.WRITE_PROBE_FAILED.toString();
             case HASH_KV -> Reason.PROOF_FAILED.toString();

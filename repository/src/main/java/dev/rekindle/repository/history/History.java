@@ -58,7 +58,7 @@ public final class History {
         oldestFirst.stream()
                 .filter(one -> one.clusterId().equals(record.clusterId()))
                 .map(one -> isAcceptedWithin(record, one) ? one.at(record.time(), record.revision()) : one)
-.filter(one -> record.uniqueClusterId() || !one.from().isBefore(record.time()))
+                .filter(one -> record.uniqueClusterId() || !one.from().isBefore(record.time()))
                 .findFirst()
                 .filter(first -> first.firstRevision() >= record.revision())
                 .ifPresent(first -> intended.put(record, first));
@@ -66,8 +66,11 @@ public final class History {
 
     /** A timeline carries an acceptance on when the accepted backup is gone. */
     private static boolean isAcceptedWithin(HistoryRecord record, Observation one) {
-        return record.kind() == HistoryRecord.Kind.ACCEPTED && one.from().isBefore(record.time()) && one.to().isAfter(record.time())
-                && one.firstRevision() <= record.revision() && record.revision() <= one.lastRevision();
+        return record.kind() == HistoryRecord.Kind.ACCEPTED
+                && one.from().isBefore(record.time())
+                && one.to().isAfter(record.time())
+                && one.firstRevision() <= record.revision()
+                && record.revision() <= one.lastRevision();
     }
 
     private void numberLines() {
@@ -245,9 +248,9 @@ public final class History {
             keep.accept(newest, "the last backup before a restore that was undone");
         }
         keepBeforeRegressions(backups, keep);
-for (var last = Optional.of(newest); last.isPresent(); ) {
-last = keepAroundBreaks(last.get(), keep);
-}
+        for (var last = Optional.of(newest); last.isPresent(); ) {
+            last = keepAroundBreaks(last.get(), keep);
+        }
         if (alternation().isPresent()) {
             for (int i = 1; i < backups.size(); i++) {
                 if (!backups.get(i - 1).isSameCluster(backups.get(i))) {
@@ -263,8 +266,11 @@ last = keepAroundBreaks(last.get(), keep);
 
     /** Returns the last backup of the cluster before, which may be in doubt too, unless a record or a bump shows a restore. */
     private Optional<Observation> keepAroundBreaks(Observation newest, BiConsumer<Observation, String> keep) {
-        List<Observation> past = relevantTo(newest).filter(one -> !one.from().isAfter(newest.from())).toList();
-        List<Doubt> breaks = breaks(past, past.stream().filter(newest::isSameCluster).findFirst().orElse(newest));
+        List<Observation> past = relevantTo(newest)
+                .filter(one -> !one.from().isAfter(newest.from()))
+                .toList();
+        List<Doubt> breaks = breaks(
+                past, past.stream().filter(newest::isSameCluster).findFirst().orElse(newest));
         for (Doubt doubt : breaks) {
             if (doubt.kind() == Doubt.Kind.NEW_CLUSTER) {
                 keep.accept(doubt.other(), beforeSwitch(doubt.other()));
@@ -279,7 +285,8 @@ last = keepAroundBreaks(last.get(), keep);
                         .ifPresent(evidence -> keep.accept(evidence, "shows that etcd's revision went back"));
             }
         }
-        return breaks.stream().findFirst()
+        return breaks.stream()
+                .findFirst()
                 .filter(first -> first.subject().firstRevision() - first.other().lastRevision() < MIN_BUMP)
                 .map(Doubt::other)
                 .filter(before -> !before.isSameCluster(newest) && before.from().isBefore(newest.from()));

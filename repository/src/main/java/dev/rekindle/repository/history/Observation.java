@@ -32,8 +32,9 @@ public record Observation(
 
     /** Returns whether this is later than the other, and yet has a lower revision. */
     boolean wentBackFrom(Observation earlier) {
-        boolean sameClock = directory.equals(earlier.directory) && (writer.equals(earlier.writer) || writer.isEmpty() || earlier.writer.isEmpty());
-boolean mayBeSkew = !sameClock && isSameCluster(earlier) && !isFarBelow(earlier);
+        boolean sameClock = directory.equals(earlier.directory)
+                && (writer.equals(earlier.writer) || writer.isEmpty() || earlier.writer.isEmpty());
+        boolean mayBeSkew = !sameClock && isSameCluster(earlier) && !isFarBelow(earlier);
         return firstRevision < earlier.lastRevision
                 && earlier.to.plus(mayBeSkew ? CLOCK_TOLERANCE : Duration.ZERO).isBefore(from);
     }

@@ -212,7 +212,9 @@ public final class LogIndex {
         return backup.time().finished().isBefore(start)
                 && backups.stream()
                         .map(LogIndex::manifest)
-                        .anyMatch(later -> later.source().clusterId().equals(backup.source().clusterId())
+                        .anyMatch(later -> later.source()
+                                        .clusterId()
+                                        .equals(backup.source().clusterId())
                                 && later.time().started().isAfter(backup.time().finished())
                                 && later.time().finished().isBefore(start)
                                 && later.snapshot().bootRevision() > revision);

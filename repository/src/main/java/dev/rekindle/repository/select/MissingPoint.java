@@ -1,14 +1,14 @@
 package dev.rekindle.repository.select;
 
-import java.util.List;
 import dev.rekindle.repository.log.RestoreWindow;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.Optional;
-import java.util.stream.Stream;
-import java.time.Instant;
-import java.time.Duration;
 import dev.rekindle.repository.select.RefusalException.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Explains why no change log has a point. */
 record MissingPoint(Inventory inventory) {

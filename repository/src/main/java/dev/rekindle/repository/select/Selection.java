@@ -8,7 +8,6 @@ import dev.rekindle.repository.history.Observation;
 import dev.rekindle.repository.log.RestorePoint;
 import dev.rekindle.repository.log.RestoreWindow;
 import dev.rekindle.repository.select.RefusalException.Kind;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -195,8 +194,11 @@ public final class Selection {
         // A backup or another node's log may have seen more of a pause.
         Candidate chosen = found.moment().pause().isEmpty()
                 ? found
-                : newest(where(each -> each.source().clusterId().equals(found.source().clusterId()) && each.revision() >= found.revision() && each.revision() <= found.source().lastRevision()
-                        && !each.state().to().isAfter(time)));
+                : newest(where(
+                        each -> each.source().clusterId().equals(found.source().clusterId())
+                                && each.revision() >= found.revision()
+                                && each.revision() <= found.source().lastRevision()
+                                && !each.state().to().isAfter(time)));
         found.moment()
                 .pause()
                 .map(pause -> chosen.equals(found) ? pause : earlier("the recording paused at " + time, chosen))
@@ -263,7 +265,8 @@ public final class Selection {
                             : "revision " + point.revision()
                                     + point.timeline()
                                             .map(name -> " of timeline " + KeySyntax.quoted(name))
-                                            .orElse("") + " cannot be restored: the log has " + MissingPoint.describeRanges(logged),
+                                            .orElse("") + " cannot be restored: the log has "
+                                    + MissingPoint.describeRanges(logged),
                     where(_ -> true).stream()
                             .min(Comparator.comparingLong(each -> Math.abs(each.revision() - point.revision())))
                             .stream()
@@ -278,8 +281,12 @@ public final class Selection {
                         && each.source().directory().equals(chosen.source().directory())
                         && !each.source().equals(chosen.source()));
         // A later backup of the same state may have been accepted.
-Candidate last = where(each -> each.revision() == chosen.revision() && history.isSameLine(each.source(), chosen.source())).getFirst();
-return point.timeline().isPresent() ? chosen : checkPoint(chosen, doubt(chosen).filter(_ -> doubt(last).isPresent()));
+        Candidate last = where(each ->
+                        each.revision() == chosen.revision() && history.isSameLine(each.source(), chosen.source()))
+                .getFirst();
+        return point.timeline().isPresent()
+                ? chosen
+                : checkPoint(chosen, doubt(chosen).filter(_ -> doubt(last).isPresent()));
     }
 
     private void requireOneHistory(List<Candidate> found, String what, Predicate<Candidate> differs)

@@ -86,7 +86,9 @@ class LogIndexTest {
         ObjectKey afterLoss = written.backup(-10, 100);
         written.timeline(0, 100, 1);
 
-        assertThat(LogRetention.plan(written.index(), at(60), Duration.ofDays(1)).bases()).containsExactly(afterLoss);
+        assertThat(LogRetention.plan(written.index(), at(60), Duration.ofDays(1))
+                        .bases())
+                .containsExactly(afterLoss);
     }
 
     @Test

@@ -183,8 +183,11 @@ final class Evidence {
     /** An undo that leaves no record, keeps the cluster ID and loses no revision looks as if the restored etcd went on. */
     boolean continuesRestore(Point point) {
         return records.stream()
-                .filter(each -> each.type() != Type.UNDONE && each.life().number() > point.life().number() && each.first().time() < point.time())
-                .anyMatch(each -> each.life().clusterId().equals(point.life().clusterId()) && each.end().revision() <= point.revision());
+                .filter(each -> each.type() != Type.UNDONE
+                        && each.life().number() > point.life().number()
+                        && each.first().time() < point.time())
+                .anyMatch(each -> each.life().clusterId().equals(point.life().clusterId())
+                        && each.end().revision() <= point.revision());
     }
 
     /** A record names a cluster ID and a revision. If nothing else is left of its life, it fits a later one with both. */

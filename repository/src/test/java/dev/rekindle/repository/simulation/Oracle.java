@@ -90,8 +90,11 @@ public final class Oracle {
             require(answer.clock() <= question.value(), "the named time is not after the one asked for");
         }
         // Only their times tell whether an acceptance overrules an undo.
-boolean overruled = outOfOrder && store.items.stream().anyMatch(item -> item.type() == Item.Type.ACCEPTED && item.life().equals(state.life()));
-if (store.isKnownUndone(state.life()) && !overruled) {
+        boolean overruled = outOfOrder
+                && store.items.stream()
+                        .anyMatch(item ->
+                                item.type() == Item.Type.ACCEPTED && item.life().equals(state.life()));
+        if (store.isKnownUndone(state.life()) && !overruled) {
             require(
                     question.isPoint() && !isOperator(program) && answer.mentions("undone"),
                     "an undone state is not taken");
@@ -117,10 +120,13 @@ if (store.isKnownUndone(state.life()) && !overruled) {
         }
         Outcome outcome = question.kind() == Kind.REVISION ? Outcome.EXACT : judgeAge(question, answer, state, point);
         // A later backup of the same state may have been accepted.
-        Point last = store.seen.stream()
-                .filter(each -> each.moment().state().equals(state))
-                .reduce(point, (_, later) -> later);
-        return isUnwanted(point) && isUnwanted(last) ? judgeUnwanted(question, program, answer, point) : outcome;
+        boolean accepted = store.seen.stream()
+                .filter(each -> each.time() >= point.time()
+                        && each.life().clusterId().equals(state.life().clusterId()))
+                .filter(each -> each.revision() == state.revision()
+                        && each.moment().state().keys().equals(state.keys()))
+                .anyMatch(each -> !isUnwanted(each) && store.intendedSince(each).isPresent());
+        return isUnwanted(point) && !accepted ? judgeUnwanted(question, program, answer, point) : outcome;
     }
 
     private boolean contradicts(Evidence.Range range, Question question, State state) {
