@@ -18,6 +18,7 @@ import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.repository.history.Observation;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -115,7 +116,7 @@ public final class KnownRestores {
                 status.source() == null ? "" : status.source().clusterId(),
                 requireNonNullElse(status.startTime(), completed),
                 // A status rounds down to seconds, and a change log does not.
-                completed.getNano() == 0 ? completed.plusMillis(999) : completed,
+                completed.equals(completed.truncatedTo(ChronoUnit.SECONDS)) ? completed.plusMillis(999) : completed,
                 revision,
                 revision);
     }

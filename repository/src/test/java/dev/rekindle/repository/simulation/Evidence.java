@@ -1,7 +1,6 @@
 package dev.rekindle.repository.simulation;
 
 import dev.rekindle.repository.simulation.Item.Condition;
-import dev.rekindle.repository.simulation.Item.Type;
 import dev.rekindle.repository.simulation.Model.Life;
 import dev.rekindle.repository.simulation.Model.Moment;
 import dev.rekindle.repository.simulation.Model.Origin;
@@ -147,13 +146,13 @@ final class Evidence {
 
     boolean isKnownUndone(Life life) {
         return records.stream()
-                .anyMatch(each -> each.type() == Type.UNDONE && each.life().equals(life));
+                .anyMatch(each -> each.type() == Item.Type.UNDONE && each.life().equals(life));
     }
 
     /** Returns when a record last declared a point's life intended, up to that point. */
     OptionalLong intendedSince(Point point) {
         return records.stream()
-                .filter(each -> each.type() != Type.UNDONE && each.life().equals(point.life()))
+                .filter(each -> each.type() != Item.Type.UNDONE && each.life().equals(point.life()))
                 .mapToLong(each -> each.first().time())
                 .filter(time -> time <= point.time())
                 .max();
@@ -183,7 +182,7 @@ final class Evidence {
     /** An undo that leaves no record, keeps the cluster ID and loses no revision looks as if the restored etcd went on. */
     boolean continuesRestore(Point point) {
         return records.stream()
-                .filter(each -> each.type() != Type.UNDONE
+                .filter(each -> each.type() != Item.Type.UNDONE
                         && each.life().number() > point.life().number()
                         && each.first().time() < point.time())
                 .anyMatch(each -> each.life().clusterId().equals(point.life().clusterId())

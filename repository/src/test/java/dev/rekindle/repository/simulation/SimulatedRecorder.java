@@ -12,7 +12,6 @@ import dev.rekindle.repository.log.SegmentId;
 import dev.rekindle.repository.log.StoredSegment;
 import dev.rekindle.repository.log.TimeMark;
 import dev.rekindle.repository.simulation.Item.Condition;
-import dev.rekindle.repository.simulation.Item.Type;
 import dev.rekindle.repository.simulation.Model.Moment;
 import dev.rekindle.repository.simulation.Model.State;
 import java.io.IOException;
@@ -121,7 +120,7 @@ final class SimulatedRecorder {
                 List.of());
         SegmentFile file = SegmentFile.seal(header, revisions, ObjectEncoding.PLAIN, store.signing.signer());
         var item = new Item(
-                Type.SEGMENT, directory, id.timeline(), id.sequence(), List.copyOf(marks), end, Condition.VALID);
+                Item.Type.SEGMENT, directory, id.timeline(), id.sequence(), List.copyOf(marks), end, Condition.VALID);
         store.append(file, item);
         sealed.put(id, file.stored());
         last = Optional.of(item);

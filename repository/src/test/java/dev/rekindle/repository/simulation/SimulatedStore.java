@@ -21,7 +21,6 @@ import dev.rekindle.repository.manifest.ManifestVerifier;
 import dev.rekindle.repository.select.Repository;
 import dev.rekindle.repository.simulation.Event.Option;
 import dev.rekindle.repository.simulation.Item.Condition;
-import dev.rekindle.repository.simulation.Item.Type;
 import dev.rekindle.repository.simulation.Model.Moment;
 import dev.rekindle.repository.simulation.Model.State;
 import java.io.IOException;
@@ -113,19 +112,19 @@ final class SimulatedStore {
                 .ifPresent(signer ->
                         objects.put(keys.signature(), signer.sign(json).write()));
         objects.put(keys.manifest(), json);
-        Item item = Item.of(Type.BACKUP, directory, keys.object().value(), moment);
+        Item item = Item.of(Item.Type.BACKUP, directory, keys.object().value(), moment);
         written.put(item.name(), item);
         return item;
     }
 
-    void publish(String directory, Type type, Moment moment) throws IOException {
+    void publish(String directory, Item.Type type, Moment moment) throws IOException {
         State state = moment.state();
         var record = new HistoryRecord(
                 HistoryRecord.Kind.valueOf(type.name()),
                 instant(moment.clock()),
                 state.life().clusterId(),
-                type == Type.UNDONE ? 0 : state.revision(),
-                type != Type.ACCEPTED && state.life().hasOwnClusterId(),
+                type == Item.Type.UNDONE ? 0 : state.revision(),
+                type != Item.Type.ACCEPTED && state.life().hasOwnClusterId(),
                 Optional.empty());
         StoredHistory.publish(objects, new ObjectPrefix(directory), record, signing.signer());
         for (StoredObject object :

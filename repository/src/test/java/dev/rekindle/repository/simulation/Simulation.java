@@ -22,7 +22,6 @@ import dev.rekindle.repository.retention.RetentionPlan;
 import dev.rekindle.repository.retention.RetentionPolicy;
 import dev.rekindle.repository.select.RefusalException;
 import dev.rekindle.repository.simulation.Event.Option;
-import dev.rekindle.repository.simulation.Item.Type;
 import dev.rekindle.repository.simulation.Model.Life;
 import dev.rekindle.repository.simulation.Model.Moment;
 import java.io.IOException;
@@ -45,7 +44,7 @@ final class Simulation {
     /** The product allows for a minute between the clocks of two nodes, so replacing their etcd has to take longer. */
     private static final long NODES_DOWNTIME = 70;
 
-    private record Note(Type type, Moment moment, Set<String> publishedIn) {}
+    private record Note(Item.Type type, Moment moment, Set<String> publishedIn) {}
 
     private final Scenario scenario;
     private final Consumer<String> count;
@@ -85,7 +84,7 @@ final class Simulation {
         String directory = directories.get(Math.floorMod(event.number(), directories.size()));
         boolean ofSecond = event.has(Option.SECOND);
         time += switch (event.kind()) {
-            case WAIT -> event.number() / 10 * 10;
+            case WAIT -> event.number() / 10 * 10L;
             case RESTORE, UNDO, EMPTY -> directories.size() > 1 ? NODES_DOWNTIME : 0;
             default -> 0;
         };
@@ -105,7 +104,8 @@ final class Simulation {
             case RESTORE, UNDO -> note(event, before);
             case BACKUP -> backUp(directory, ofSecond);
             case ACCEPT ->
-                store.publish(directory, Type.ACCEPTED, backUp(directory, false).first());
+                store.publish(
+                        directory, Item.Type.ACCEPTED, backUp(directory, false).first());
             case PRUNE -> prune(Math.max(1, event.number()), before.clock());
             case COPY -> copy(Math.max(1, event.number()), before.clock());
             case EXPIRE -> store.expire(event.number());
@@ -135,12 +135,12 @@ final class Simulation {
     private void note(Event event, Moment before) {
         Life replaced = before.state().life();
         if (event.has(Option.RECORDED)) {
-            journal.add(new Note(Type.RESTORED, model.moment(time, false), new HashSet<>()));
+            journal.add(new Note(Item.Type.RESTORED, model.moment(time, false), new HashSet<>()));
         } else if (model.isUndone(replaced)
                 && replaced.hasOwnClusterId()
                 && journal.stream()
                         .anyMatch(note -> note.moment().state().life().equals(replaced))) {
-            journal.add(new Note(Type.UNDONE, before, new HashSet<>()));
+            journal.add(new Note(Item.Type.UNDONE, before, new HashSet<>()));
         }
     }
 

@@ -121,9 +121,9 @@ final class StoreCheck {
     }
 
     private static boolean agree(Answer one, Answer other) {
-        return one instanceof Restored first && other instanceof Restored second
-                ? first.keys().equals(second.keys()) && first.revision() == second.revision()
-                : one instanceof Refused && other instanceof Refused;
+        return (one instanceof Restored first && other instanceof Restored second)
+                ? (first.keys().equals(second.keys()) && first.revision() == second.revision())
+                : (one instanceof Refused && other instanceof Refused);
     }
 
     private Answer ask(Question question, Program program) throws IOException {
