@@ -51,10 +51,10 @@ drill() { # passed|failed
 # Records the node's own backups after two drills. The second finds a damaged backup, and marks it as suspect.
 record_drills() {
   local damaged
-  on_node backup --control-plane --name intact >/dev/null
+  on_node backup --control-plane --name intact --sign-key "$keys/signing.key" >/dev/null
   drill passed
   node_ctl put /keys/before-first-restore x
-  on_node backup --control-plane --name damaged >/dev/null
+  on_node backup --control-plane --name damaged --sign-key "$keys/signing.key" >/dev/null
   damaged=$(find "$node/var/lib/rekindle" -name 'damaged-*.db')
   # A failing disk changes neither size nor time.
   touch -r "$damaged" "$work/time"

@@ -1,5 +1,6 @@
 package dev.rekindle.cli.keep;
 
+import java.util.List;
 import dev.rekindle.backup.BackupEvent;
 import dev.rekindle.backup.BackupPipeline;
 import dev.rekindle.backup.BackupRequest;
@@ -87,15 +88,7 @@ record KeepRun(
         if (!space.hasSpaceFor(bytes)) {
             // This pass precedes the backup that would publish an undo, and must keep the last backup before that
             // restore.
-            for (HistoryRecord record : task.backupOptions().knownHistory(console)) {
-                if (record.kind() == HistoryRecord.Kind.UNDONE) {
-                    StoredHistory.publish(
-                            store,
-                            ObjectPrefix.ROOT,
-                            record,
-                            task.backupOptions().signer());
-                }
-            }
+            pruneJob.setUnpublished(task.backupOptions().knownHistory(console));
             log.retentionDone(pruneJob.run(store, catalogue(store), retention()));
         }
         if (task.isControlPlane() && !space.hasSpaceFor(bytes)) {
@@ -124,6 +117,7 @@ record KeepRun(
     private void prune(ObjectStore store) throws IOException {
         try {
             recorder.backupCompleted(store);
+            pruneJob.setUnpublished(List.of());
             log.retentionDone(pruneJob.run(store, catalogue(store), retention()));
             pruneJob.sweep(store);
         } catch (OutputClosedException e) {

@@ -1,5 +1,7 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.repository.catalogue.StoredHistory;
+import dev.rekindle.repository.history.HistoryRecord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -72,6 +74,25 @@ class HistoryCommandsIT {
         assertThat(history.path("ignored")).isEmpty();
         assertThat(history.at("/latest/key").asText()).startsWith("after-");
         assertThat(decisions(url)).containsExactly("keep", "remove");
+    }
+
+    @Test
+    void offersAnUndoneBackupOnlyByItsName() throws Exception {
+        String url = Files.createDirectory(directory.resolve("store")).toUri().toString();
+        try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
+                ObjectStore store = StoreUrl.parse(url).openDirectory(Map.of())) {
+            etcd.api().put("restored", "x");
+            backUp(etcd, url, "only", "--compress");
+            String cluster = CommandLineRun.inJson("list", url).json().findValue("clusterId").asText();
+            StoredHistory.publish(store, ObjectPrefix.ROOT, HistoryRecord.undone(Instant.now(), cluster), Optional.empty());
+        }
+
+        JsonNode error = CommandLineRun.inJson("restore", "--from", url, "--data-dir", directory.resolve("data")).json().path("error");
+
+        assertThat(keysOfEachChoice(error)).containsExactly(List.of("restored"));
+        assertThat(error.path("next").asText()).doesNotContain("accept");
+        assertThat(CommandLineRun.of("accept", url).err()).contains("was undone afterwards");
+        assertThat(CommandLineRun.inJson("list", url).json().path("history").findValuesAsText("kind")).containsExactly("UNDONE");
     }
 
     @Test

@@ -186,7 +186,7 @@ final class BackupTask extends AttemptTask {
                         .addKeyValue("backup", id)
                         .addKeyValue("key", adopted.stored().key())
                         .log("adopted a complete backup that an earlier attempt stored");
-                return adopted;
+                return publishAcceptance(backup, destination, adopted);
             }
             BackupKeys keys = leftovers.keyBlocked()
                     ? fallbackKeys(backup, destination.encoding())
@@ -208,23 +208,26 @@ final class BackupTask extends AttemptTask {
                 new BackupPipeline(destination.store(), destination.signer(), progress, services.clock())
                         .run(request(backup, etcd, keys, destination.encoding()));
             } catch (ObjectStoreException e) {
-                return artifacts.adoptAfterConflict(e, keys.object());
+                return publishAcceptance(backup, destination, artifacts.adoptAfterConflict(e, keys.object()));
             } catch (EtcdException e) {
                 throw SourceProblems.of(backup.getSpec().source(), e);
             }
-            VerifiedBackup verified = artifacts.readBack(keys.object());
+            return publishAcceptance(backup, destination, artifacts.readBack(keys.object()));
+}
+}
+
+private VerifiedBackup publishAcceptance(EtcdBackup backup, OpenDestination destination, VerifiedBackup verified) throws IOException {
             Optional<HistoryRecord> accepted =
                     KnownRestores.accepted(services.transitions(backup).completed(verified, progress.timings()));
             if (accepted.isPresent()) {
                 StoredHistory.publish(
                         destination.store(),
-                        BackupKeys.directoryOf(keys.object()),
+                        BackupKeys.directoryOf(new ObjectKey(verified.stored().key())),
                         accepted.get(),
                         destination.signer());
             }
             return verified;
-        }
-    }
+}
 
     /** Derives the keys from {@code status.startTime}, so that all attempts use the same ones. */
     private static BackupKeys keys(EtcdBackup backup, ObjectEncoding encoding) {

@@ -1,5 +1,7 @@
 package dev.rekindle.repository.retention;
 
+import dev.rekindle.repository.history.HistoryRecord;
+import java.util.stream.Stream;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.repository.catalogue.Catalogue;
@@ -23,6 +25,7 @@ public final class PruneJob {
     private static final Duration STALE_UPLOAD_AGE = Duration.ofDays(1);
 
     private final InstantSource clock;
+    private List<HistoryRecord> unpublished = List.of();
     private Candidates previous = Candidates.NONE;
 
     public PruneJob(InstantSource clock) {
@@ -35,6 +38,15 @@ public final class PruneJob {
      * @param notes explain why deletions were withheld
      */
     public record Pass(PruneReport report, List<String> notes) {}
+
+    /** Sets the records that the store may lack. A full disk has no room to publish them before a pass. */
+    public void setUnpublished(List<HistoryRecord> records) {
+        unpublished = records;
+    }
+
+    private List<HistoryRecord> records(Catalogue catalogue) {
+        return Stream.concat(catalogue.history().records().stream(), unpublished.stream()).toList();
+    }
 
     /** Runs one retention pass. */
     public Pass run(ObjectStore store, Catalogue catalogue, RetentionPolicy policy) throws IOException {
@@ -49,7 +61,7 @@ public final class PruneJob {
                 store,
                 catalogue.entries(),
                 entries -> RetentionPlan.of(
-                        policy, entries, now, skew, passes, catalogue.history().records()));
+                        policy, entries, now, skew, passes, records(catalogue)));
         PruneReport report = new Prune(store, _ -> {}).run(plan);
         if (second) {
             previous = plan.candidates();
@@ -69,7 +81,7 @@ public final class PruneJob {
                         clock.instant(),
                         missingBytes,
                         Optional.empty(),
-                        catalogue.history().records(),
+                        records(catalogue),
                         Set.of()));
         return new Pass(new Prune(store, _ -> {}).run(plan), plan.notes());
     }

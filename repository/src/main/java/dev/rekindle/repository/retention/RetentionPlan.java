@@ -54,20 +54,6 @@ public record RetentionPlan(
     }
 
     /**
-     * Creates a plan without information about restores.
-     *
-     * @see #of(RetentionPolicy, Collection, Instant, Optional, DeletionConfirmation, List)
-     */
-    public static RetentionPlan of(
-            RetentionPolicy policy,
-            Collection<CatalogueEntry> entries,
-            Instant now,
-            Optional<Duration> storeClockSkew,
-            DeletionConfirmation passes) {
-        return of(policy, entries, now, storeClockSkew, passes, List.of());
-    }
-
-    /**
      * Creates a plan.
      *
      * @param entries from one catalogue; a schedule passes only its own backups
@@ -116,14 +102,6 @@ public record RetentionPlan(
      * Plans to free {@code missingBytes} in one pass, oldest backup first, and deletes no more than that takes. Backups
      * that the policy would delete go first. With {@code makesRoom}, those that only {@code minAge} holds follow, and
      * then the kept ones, but only if that frees enough. A note says if it does not.
-     */
-    public static RetentionPlan forRoom(
-            RetentionPolicy policy, Collection<CatalogueEntry> entries, Instant now, long missingBytes) {
-        return forRoom(policy, entries, now, missingBytes, Optional.empty(), List.of(), Set.of());
-    }
-
-    /**
-     * Plans to free {@code missingBytes}, with what the controller knows.
      *
      * @param needed backups that must stay, and so free nothing
      */

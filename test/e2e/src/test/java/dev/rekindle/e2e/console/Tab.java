@@ -189,7 +189,7 @@ public final class Tab implements AutoCloseable {
         return this;
     }
 
-    /** Replaces the text of a field. A tab character moves to the next part of a date. */
+    /** Replaces the text of a field. */
     public Tab type(String field, String text) {
         Locator box = page.locator("input[name=" + field + "]");
         await("field " + field, box);
@@ -200,12 +200,7 @@ public final class Tab implements AutoCloseable {
             tabTo(box);
         }
         page.keyboard().press("Control+A");
-        List<String> parts = List.of(text.split("\t", -1));
-        page.keyboard().type(parts.getFirst());
-        parts.stream().skip(1).forEach(part -> {
-            page.keyboard().press("Tab");
-            page.keyboard().type(part);
-        });
+        page.keyboard().type(text);
         return this;
     }
 

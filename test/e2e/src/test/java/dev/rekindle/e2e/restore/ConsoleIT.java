@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ConsoleIT {
     private static final String ETCD = "statefulset/etcd";
     private static final DateTimeFormatter TYPED_TIME =
-            DateTimeFormatter.ofPattern("MMdduuuu\thhmmssa", Locale.US).withZone(ZoneOffset.UTC);
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.US).withZone(ZoneOffset.UTC);
 
     private final KubernetesClient client;
     private final String namespace;
