@@ -1,8 +1,8 @@
 package dev.rekindle.source;
 
-import dev.rekindle.repository.history.History;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
+import dev.rekindle.repository.history.History;
 import dev.rekindle.repository.history.Observation;
 import dev.rekindle.repository.log.RestorePoint;
 import dev.rekindle.repository.select.Candidate;
@@ -78,13 +78,13 @@ record RefusalReport(Source source, RefusalException refusal, Selector selector,
     /** Names a backup of the refused etcd, because the newest one in the directory may be of the other. */
     private String acceptance() throws IOException, CommandFailedException {
         Observation refused = refusal.candidates().getLast().source();
-History history = source.repository().history();
+        History history = source.repository().history();
         Optional<CatalogueEntry> backup = source.repository().catalogue().entries().stream()
                 .filter(entry -> entry.verified() && entry.directory().equals(refused.directory()))
                 .filter(entry -> entry.observation()
                         .filter(seen -> seen.clusterId().equals(refused.clusterId())
                                 && !seen.from().isAfter(refused.to()))
-.filter(seen -> !history.isUndone(seen) || history.outlivesUndo(seen))
+                        .filter(seen -> !history.isUndone(seen) || history.outlivesUndo(seen))
                         .isPresent())
                 .findFirst();
         return backup.isEmpty()

@@ -1,6 +1,5 @@
 package dev.rekindle.cli.keep;
 
-import java.util.List;
 import dev.rekindle.backup.BackupEvent;
 import dev.rekindle.backup.BackupPipeline;
 import dev.rekindle.backup.BackupRequest;
@@ -14,8 +13,6 @@ import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.catalogue.Catalogue;
 import dev.rekindle.repository.catalogue.CatalogueReader;
-import dev.rekindle.repository.catalogue.StoredHistory;
-import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.retention.PruneJob;
 import dev.rekindle.repository.retention.RetentionPolicy;
@@ -26,6 +23,7 @@ import dev.rekindle.source.failure.ErrorReports;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /** Makes room, takes one backup and runs retention. */

@@ -1,6 +1,5 @@
 package dev.rekindle.cli.store;
 
-import java.util.List;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
@@ -23,6 +22,7 @@ import dev.rekindle.source.flags.PlaceArgument;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -63,9 +63,15 @@ final class AcceptCommand implements Subcommand {
                                 "pass the key that signs the backups with --sign-key")
                         .asException();
             }
-if (source.repository().knowing(List.of(HistoryRecord.accepted(seen))).history().isUndone(seen)) {
-throw ErrorReport.usage(url + " is from a restore that was undone afterwards", "restore it by its name, or take a backup of the etcd that runs now").asException();
-}
+            if (source.repository()
+                    .knowing(List.of(HistoryRecord.accepted(seen)))
+                    .history()
+                    .isUndone(seen)) {
+                throw ErrorReport.usage(
+                                url + " is from a restore that was undone afterwards",
+                                "restore it by its name, or take a backup of the etcd that runs now")
+                        .asException();
+            }
             StoredHistory.publish(
                     source.store(),
                     BackupKeys.directoryOf(backup.key()),

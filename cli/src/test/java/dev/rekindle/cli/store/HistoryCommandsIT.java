@@ -1,7 +1,5 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.repository.catalogue.StoredHistory;
-import dev.rekindle.repository.history.HistoryRecord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,8 +11,10 @@ import dev.rekindle.etcd.ConnectionOptions;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.repository.catalogue.StoredHistory;
 import dev.rekindle.repository.encoding.Compression;
 import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.history.HistoryRecord;
 import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -83,16 +83,23 @@ class HistoryCommandsIT {
                 ObjectStore store = StoreUrl.parse(url).openDirectory(Map.of())) {
             etcd.api().put("restored", "x");
             backUp(etcd, url, "only", "--compress");
-            String cluster = CommandLineRun.inJson("list", url).json().findValue("clusterId").asText();
-            StoredHistory.publish(store, ObjectPrefix.ROOT, HistoryRecord.undone(Instant.now(), cluster), Optional.empty());
+            String cluster = CommandLineRun.inJson("list", url)
+                    .json()
+                    .findValue("clusterId")
+                    .asText();
+            StoredHistory.publish(
+                    store, ObjectPrefix.ROOT, HistoryRecord.undone(Instant.now(), cluster), Optional.empty());
         }
 
-        JsonNode error = CommandLineRun.inJson("restore", "--from", url, "--data-dir", directory.resolve("data")).json().path("error");
+        JsonNode error = CommandLineRun.inJson("restore", "--from", url, "--data-dir", directory.resolve("data"))
+                .json()
+                .path("error");
 
         assertThat(keysOfEachChoice(error)).containsExactly(List.of("restored"));
         assertThat(error.path("next").asText()).doesNotContain("accept");
         assertThat(CommandLineRun.of("accept", url).err()).contains("was undone afterwards");
-        assertThat(CommandLineRun.inJson("list", url).json().path("history").findValuesAsText("kind")).containsExactly("UNDONE");
+        assertThat(CommandLineRun.inJson("list", url).json().path("history").findValuesAsText("kind"))
+                .containsExactly("UNDONE");
     }
 
     @Test

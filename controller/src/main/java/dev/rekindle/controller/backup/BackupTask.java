@@ -213,21 +213,22 @@ final class BackupTask extends AttemptTask {
                 throw SourceProblems.of(backup.getSpec().source(), e);
             }
             return publishAcceptance(backup, destination, artifacts.readBack(keys.object()));
-}
-}
+        }
+    }
 
-private VerifiedBackup publishAcceptance(EtcdBackup backup, OpenDestination destination, VerifiedBackup verified) throws IOException {
-            Optional<HistoryRecord> accepted =
-                    KnownRestores.accepted(services.transitions(backup).completed(verified, progress.timings()));
-            if (accepted.isPresent()) {
-                StoredHistory.publish(
-                        destination.store(),
-                        BackupKeys.directoryOf(new ObjectKey(verified.stored().key())),
-                        accepted.get(),
-                        destination.signer());
-            }
-            return verified;
-}
+    private VerifiedBackup publishAcceptance(EtcdBackup backup, OpenDestination destination, VerifiedBackup verified)
+            throws IOException {
+        Optional<HistoryRecord> accepted =
+                KnownRestores.accepted(services.transitions(backup).completed(verified, progress.timings()));
+        if (accepted.isPresent()) {
+            StoredHistory.publish(
+                    destination.store(),
+                    BackupKeys.directoryOf(new ObjectKey(verified.stored().key())),
+                    accepted.get(),
+                    destination.signer());
+        }
+        return verified;
+    }
 
     /** Derives the keys from {@code status.startTime}, so that all attempts use the same ones. */
     private static BackupKeys keys(EtcdBackup backup, ObjectEncoding encoding) {

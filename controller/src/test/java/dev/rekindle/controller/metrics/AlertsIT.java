@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Checks the shipped alerts and dashboard with {@code promtool}. */
 class AlertsIT {
@@ -42,8 +44,10 @@ class AlertsIT {
         promtool("check", "rules", "--lint=all", "--lint-fatal", rules().toString());
     }
 
+    /** promtool needs 80 CPU seconds, and gets a small share of a busy machine. */
     @Slow
     @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void alertTestsPass() throws IOException {
         rules();
         var arguments = new ArrayList<>(List.of("test", "rules"));
@@ -181,7 +185,7 @@ class AlertsIT {
 
     private static void promtool(String... arguments) {
         Command.of(TestCache.binary("promtool", "promtool"), arguments)
-                .within(Duration.ofMinutes(10))
+                .within(Duration.ofMinutes(30))
                 .run()
                 .orFail();
     }

@@ -1,10 +1,9 @@
 package dev.rekindle.repository.retention;
 
-import dev.rekindle.repository.history.HistoryRecord;
-import java.util.stream.Stream;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.repository.catalogue.Catalogue;
+import dev.rekindle.repository.history.HistoryRecord;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +11,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Deletes backups that two retention passes have selected. The passes are far enough apart for a user to notice a wrong
@@ -45,7 +45,8 @@ public final class PruneJob {
     }
 
     private List<HistoryRecord> records(Catalogue catalogue) {
-        return Stream.concat(catalogue.history().records().stream(), unpublished.stream()).toList();
+        return Stream.concat(catalogue.history().records().stream(), unpublished.stream())
+                .toList();
     }
 
     /** Runs one retention pass. */
@@ -60,8 +61,7 @@ public final class PruneJob {
         RetentionPlan plan = CopiedBackups.plan(
                 store,
                 catalogue.entries(),
-                entries -> RetentionPlan.of(
-                        policy, entries, now, skew, passes, records(catalogue)));
+                entries -> RetentionPlan.of(policy, entries, now, skew, passes, records(catalogue)));
         PruneReport report = new Prune(store, _ -> {}).run(plan);
         if (second) {
             previous = plan.candidates();
