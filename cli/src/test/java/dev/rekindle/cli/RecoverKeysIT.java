@@ -3,15 +3,15 @@ package dev.rekindle.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.recovery.partial.Difference.State;
-import dev.rekindle.recovery.partial.PartialRecovery;
-import dev.rekindle.recovery.partial.PartialRecovery.Mode;
-import dev.rekindle.recovery.partial.RecoveryReport;
-import dev.rekindle.recovery.partial.keys.KeyRange;
-import dev.rekindle.recovery.partial.keys.KeyTarget;
-import dev.rekindle.recovery.partial.keys.LiveEtcd;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Endpoint;
+import dev.rekindle.recovery.Difference.State;
+import dev.rekindle.recovery.PartialRecovery;
+import dev.rekindle.recovery.PartialRecovery.Mode;
+import dev.rekindle.recovery.RecoveryReport;
+import dev.rekindle.recovery.keys.KeyRange;
+import dev.rekindle.recovery.keys.KeyTarget;
+import dev.rekindle.recovery.keys.LiveEtcd;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.testing.Bytes;
 import dev.rekindle.testing.Core;
@@ -202,7 +202,7 @@ class RecoverKeysIT {
         long revision = api.put(Bytes.of("/newer"), KnownSnapshots.SECRET);
 
         assertThat(recover("--prefix", "/", "--exact", "--apply").err())
-                .contains("kubectl rekindle recover -n NAMESPACE --file", "6 of 6 did not come back");
+                .contains("kubectl rekindle recover -n NAMESPACE --from", "6 of 6 did not come back");
         assertThat(api.revision()).isEqualTo(revision);
     }
 

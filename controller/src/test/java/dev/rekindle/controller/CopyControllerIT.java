@@ -10,9 +10,15 @@ import dev.rekindle.api.backup.CopyReport;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.backup.StoredObjectReport;
-import dev.rekindle.backup.encoding.PrivateKeys;
-import dev.rekindle.backup.manifest.SigningKeys;
 import dev.rekindle.controller.backup.BackupReconciler;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.file.FileStore;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.StoredHistory;
+import dev.rekindle.repository.encoding.PrivateKeys;
+import dev.rekindle.repository.history.HistoryRecord;
+import dev.rekindle.repository.manifest.SigningKeys;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Bytes;
 import dev.rekindle.testing.Core;
@@ -32,17 +38,23 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests copies with the whole controller, between two different real stores. */
 @ApiServer
@@ -127,6 +139,27 @@ class CopyControllerIT {
                 "nightly",
                 "free to go",
                 _ -> site.get("nightly").getMetadata().getFinalizers().isEmpty());
+    }
+
+    @Test
+    void historyGoesWithTheCopy(@TempDir Path directory) throws IOException {
+        String from = site.destination(first);
+        String to = site.destination(second);
+        backup("one", from, to);
+        var key = new ObjectKey(
+                "production/" + requireNonNull(awaitCopied("one").object()).key());
+        try (var store = FileStore.open(directory)) {
+            StoredHistory.publish(
+                    store, BackupKeys.directoryOf(key), HistoryRecord.undone(Instant.now(), "aa"), Optional.empty());
+            ObjectKey record =
+                    store.list(ObjectPrefix.ROOT).objects().getFirst().key();
+            first.server().requests().put(first.name(), record.value(), Files.readAllBytes(store.path(record)));
+        }
+
+        backup("two", from, to);
+
+        awaitCopied("two");
+        assertThat(keys(second)).anyMatch(name -> name.endsWith(".record"));
     }
 
     @Test

@@ -11,34 +11,37 @@ import dev.rekindle.api.destination.ControlPlaneCopies;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.api.schedule.NodeStanding;
-import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.BackupListener;
 import dev.rekindle.backup.BackupOptions;
 import dev.rekindle.backup.BackupPipeline;
 import dev.rekindle.backup.BackupRequest;
 import dev.rekindle.backup.ControlPlaneSource;
-import dev.rekindle.backup.encoding.DataKey;
-import dev.rekindle.backup.encoding.Decoding;
-import dev.rekindle.backup.encoding.KeyCheck;
-import dev.rekindle.backup.encoding.PrivateKeys;
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.etcd.EtcdKv;
-import dev.rekindle.backup.manifest.ControlPlane;
-import dev.rekindle.backup.manifest.Manifest;
-import dev.rekindle.backup.manifest.ManifestJson;
-import dev.rekindle.backup.manifest.SigningKeys;
-import dev.rekindle.backup.node.AgentFiles;
-import dev.rekindle.backup.node.KeepPlan;
-import dev.rekindle.backup.node.KeepReport;
+import dev.rekindle.backup.keep.AgentFiles;
+import dev.rekindle.backup.keep.KeepPlan;
+import dev.rekindle.backup.keep.KeepReport;
 import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.controller.kube.ApiClients;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.node.AgentSettings;
 import dev.rekindle.controller.node.NodeAgent;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Endpoint;
+import dev.rekindle.etcd.EtcdKv;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.net.AddressPolicy;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.StoredHistory;
+import dev.rekindle.repository.encoding.DataKey;
+import dev.rekindle.repository.encoding.Decoding;
+import dev.rekindle.repository.encoding.KeyCheck;
+import dev.rekindle.repository.encoding.PrivateKeys;
+import dev.rekindle.repository.history.HistoryRecord;
+import dev.rekindle.repository.log.SegmentId;
+import dev.rekindle.repository.manifest.ControlPlane;
+import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.manifest.ManifestJson;
+import dev.rekindle.repository.manifest.SigningKeys;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
@@ -322,6 +325,27 @@ class NodeAgentIT {
         assertThat(plan().continuousWindow()).isEmpty();
         assertThat(plan().logWindow()).contains(Duration.ofHours(3));
         assertThat(schedule().conditions()).hasSize(3);
+    }
+
+    @Test
+    void copiesHistoryAndReportsADamagedSegment(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) throws IOException {
+        try (var disk = FileStore.open(files.directory())) {
+            StoredHistory.publish(disk, ObjectPrefix.ROOT, HistoryRecord.undone(Instant.now(), "aa"), Optional.empty());
+        }
+        Path segment = file(
+                "change_log/" + SegmentId.first(Instant.now(), Optional.empty()).path());
+        Files.createDirectories(segment.getParent());
+        Files.writeString(segment, "damaged");
+        patchSchedule("{continuous: {window: 3h}, template: {copies: [" + destination(bucket, PrivateKeys.generate())
+                + "]}}");
+
+        Await.pollSlowly(
+                "the record",
+                SOON,
+                () -> bucket.server().requests().keys(bucket.name()).stream().anyMatch(key -> key.endsWith(".record")));
+        Await.until("the damage", SOON, () -> schedule().nodes().toString().contains("SnapshotCorrupt"));
+        Files.delete(segment);
+        Await.until("its end", SOON, () -> !schedule().nodes().toString().contains("SnapshotCorrupt"));
     }
 
     private String destination(S3Bucket bucket, PrivateKeys key) throws IOException {

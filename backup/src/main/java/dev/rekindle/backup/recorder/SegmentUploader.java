@@ -1,11 +1,11 @@
 package dev.rekindle.backup.recorder;
 
-import dev.rekindle.backup.log.SegmentFile;
-import dev.rekindle.backup.log.SegmentId;
-import dev.rekindle.backup.log.TimeMark;
 import dev.rekindle.backup.recorder.ContinuousBackup.Config;
 import dev.rekindle.backup.recorder.RecorderState.Part;
 import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.repository.log.SegmentFile;
+import dev.rekindle.repository.log.SegmentId;
+import dev.rekindle.repository.log.TimeMark;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -77,6 +77,7 @@ final class SegmentUploader {
             return;
         }
         maintenance.requireSpace(file.bytes().size());
+        state.storing(file.stored());
         try {
             config.log().append(file);
         } catch (ObjectStoreException e) {

@@ -2,25 +2,12 @@ package dev.rekindle.backup.recorder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.BackupListener;
 import dev.rekindle.backup.BackupOptions;
 import dev.rekindle.backup.BackupPipeline;
 import dev.rekindle.backup.BackupRequest;
-import dev.rekindle.backup.ForwardingStore;
-import dev.rekindle.backup.UnansweredUpload;
-import dev.rekindle.backup.encoding.ObjectEncoding;
-import dev.rekindle.backup.encoding.PrivateKeys;
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.log.ChangeLog;
-import dev.rekindle.backup.log.LogIndex;
-import dev.rekindle.backup.log.RestorePoint;
-import dev.rekindle.backup.log.Segment;
-import dev.rekindle.backup.log.SegmentReader;
-import dev.rekindle.backup.manifest.Manifest;
-import dev.rekindle.backup.replay.ReplayResult;
-import dev.rekindle.backup.replay.SnapshotBuilder;
+import dev.rekindle.etcd.ConnectionOptions;
+import dev.rekindle.etcd.Endpoint;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPage;
@@ -29,6 +16,21 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.file.FileStoreOptions;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.ForwardingStore;
+import dev.rekindle.repository.UnansweredUpload;
+import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.encoding.PrivateKeys;
+import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.repository.log.RestorePoint;
+import dev.rekindle.repository.log.RestoreWindow;
+import dev.rekindle.repository.log.Segment;
+import dev.rekindle.repository.log.SegmentReader;
+import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.replay.ReplayResult;
+import dev.rekindle.repository.replay.SnapshotBuilder;
+import dev.rekindle.repository.select.Repository;
+import dev.rekindle.repository.select.Selector;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import java.io.IOException;
@@ -42,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -160,9 +163,15 @@ final class RecordedEtcd implements ContinuousBackup.Listener, AutoCloseable {
     }
 
     ReplayResult build() throws IOException {
+        ChangeLog log = log();
+        var repository = new Repository(log.store(), log.directory(), log.verifier(), log.keys());
+        // The timeline is named, because some tests take etcd back to an earlier revision.
+        RestoreWindow.Range last =
+                repository.index(log.directory()).window().last().orElseThrow();
+        var end = new RestorePoint.AtRevision(last.lastRevision(), Optional.of(last.timeline()));
         return SnapshotBuilder.build(
-                log(),
-                LogIndex.read(log()).resolve(new RestorePoint.AtEnd()),
+                log,
+                repository.resolve(new Selector.At(end), Set.of()).replay().orElseThrow(),
                 directory,
                 directory.resolve("built" + NAMES.incrementAndGet()));
     }

@@ -1,13 +1,13 @@
 package dev.rekindle.cli.drill;
 
-import dev.rekindle.backup.drill.DrillStepResult;
-import dev.rekindle.backup.drill.DrillVerdict;
-import dev.rekindle.backup.drill.HtmlReport;
+import dev.rekindle.drill.check.DrillStepResult;
+import dev.rekindle.drill.check.DrillVerdict;
+import dev.rekindle.drill.check.Fact;
+import dev.rekindle.drill.check.HtmlReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** Prints each step with its duration and facts while the drill runs. */
 final class ProgressPrinter {
@@ -32,11 +32,7 @@ final class ProgressPrinter {
         var text = new StringBuilder(String.format(
                 Locale.ROOT, "%2d  %s  %-80s %9s%n", number, mark, step.claim(), HtmlReport.duration(step.took())));
         if (!step.facts().isEmpty()) {
-            text.append("          ")
-                    .append(step.facts().stream()
-                            .map(fact -> fact.name() + " " + fact.value())
-                            .collect(Collectors.joining(", ")))
-                    .append('\n');
+            text.append("          ").append(Fact.describe(step.facts(), ", ")).append('\n');
         }
         if (step.verdict() == DrillVerdict.FAILED) {
             step.message()

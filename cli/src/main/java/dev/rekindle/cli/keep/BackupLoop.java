@@ -1,24 +1,25 @@
 package dev.rekindle.cli.keep;
 
-import dev.rekindle.backup.catalogue.Catalogue;
-import dev.rekindle.backup.catalogue.CatalogueEntry;
-import dev.rekindle.backup.catalogue.CatalogueReader;
-import dev.rekindle.backup.node.KeepPlan;
-import dev.rekindle.backup.retention.PruneJob;
+import dev.rekindle.backup.keep.KeepPlan;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.OutputClosedException;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
-import dev.rekindle.recovery.lookup.Stores;
+import dev.rekindle.repository.catalogue.Catalogue;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
+import dev.rekindle.repository.catalogue.CatalogueReader;
+import dev.rekindle.repository.retention.PruneJob;
+import dev.rekindle.source.Stores;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
+import dev.rekindle.source.failure.ErrorReports;
 import dev.rekindle.timetable.Timetable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -40,6 +41,7 @@ final class BackupLoop {
     private final AgentLink agent;
     private final KeepRun backup;
     private final KeepRecorder recorder;
+    private int reportedUntrusted;
 
     BackupLoop(KeepTask task, Console console, InstantSource clock) throws IOException {
         this.task = task;
@@ -159,7 +161,7 @@ final class BackupLoop {
     private Optional<CatalogueEntry> newest() throws CommandFailedException, IOException {
         try (ObjectStore store = Stores.openDirectory(task.url(), console)) {
             Instant now = clock.instant();
-            Catalogue catalogue = new CatalogueReader(store, Optional.empty()).read(ObjectPrefix.ROOT);
+            Catalogue catalogue = new CatalogueReader(store, task.verifier()).read(ObjectPrefix.ROOT);
             Optional<CatalogueEntry> newest = catalogue.entries().stream()
                     .filter(entry -> entry.verified() && !entry.time().isAfter(now))
                     // The snapshots of an install without the files do not put off the first whole backup.
@@ -172,8 +174,23 @@ final class BackupLoop {
                     .findFirst()
                     .ifPresent(entry -> console.note(
                             "note: " + entry.key() + " does not count as the last backup: " + entry.explanation()));
+            reportUntrusted(catalogue);
             return newest;
         }
+    }
+
+    /** They would otherwise fill the store unnoticed, as after signing was turned on. */
+    private void reportUntrusted(Catalogue catalogue) {
+        List<CatalogueEntry> untrusted = catalogue.entries().stream()
+                .filter(entry -> !entry.signatureCheck().permits())
+                .toList();
+        if (untrusted.size() > reportedUntrusted) {
+            console.note(
+                    "warning: backups without a valid signature are neither counted nor deleted (" + untrusted.size()
+                            + ", such as " + untrusted.getFirst().key()
+                            + "); pass an earlier key with --verify-key, or delete them when they are no longer needed");
+        }
+        reportedUntrusted = untrusted.size();
     }
 
     private void writeMetrics(Instant due, Optional<CatalogueEntry> newest) throws IOException {

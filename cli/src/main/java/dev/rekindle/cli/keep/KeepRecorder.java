@@ -1,21 +1,21 @@
 package dev.rekindle.cli.keep;
 
-import dev.rekindle.backup.encoding.ObjectEncoding;
-import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.backup.log.ChangeLog;
-import dev.rekindle.backup.log.LogIndex;
-import dev.rekindle.backup.log.LogRetention;
-import dev.rekindle.backup.log.RestoreWindow;
-import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.backup.recorder.ContinuousBackup;
 import dev.rekindle.backup.recorder.LogStatus;
 import dev.rekindle.backup.recorder.RecorderOptions;
 import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.etcd.EtcdException;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.lookup.Stores;
+import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.repository.log.LogIndex;
+import dev.rekindle.repository.log.LogRetention;
+import dev.rekindle.repository.log.RestoreWindow;
+import dev.rekindle.repository.manifest.ManifestSigner;
+import dev.rekindle.source.Stores;
+import dev.rekindle.source.failure.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,7 +87,7 @@ final class KeepRecorder implements ContinuousBackup.Listener, AutoCloseable {
         if (running != null) {
             running.backup().backupCompleted();
         } else if (window.isPresent()) {
-            var changes = new ChangeLog(store, ObjectPrefix.ROOT);
+            var changes = new ChangeLog(store, ObjectPrefix.ROOT, task.verifier(), List.of());
             LogRetention.plan(LogIndex.read(changes), clock.instant(), window.get())
                     .applyAsAllowed(changes)
                     .ifPresent(denied -> event("old changes stay: " + denied.getMessage()));
@@ -129,7 +129,7 @@ final class KeepRecorder implements ContinuousBackup.Listener, AutoCloseable {
         watching = new CountDownLatch(1);
         ContinuousBackup backup = ContinuousBackup.start(
                 new ContinuousBackup.Config(
-                        new ChangeLog(store, ObjectPrefix.ROOT),
+                        new ChangeLog(store, ObjectPrefix.ROOT, task.verifier(), List.of()),
                         encoding,
                         signer,
                         () -> new ContinuousBackup.Access(

@@ -1,28 +1,29 @@
 package dev.rekindle.cli.keep;
 
 import dev.rekindle.backup.BackupEvent;
-import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.BackupPipeline;
 import dev.rekindle.backup.BackupRequest;
 import dev.rekindle.backup.BackupResult;
-import dev.rekindle.backup.catalogue.Catalogue;
-import dev.rekindle.backup.catalogue.CatalogueReader;
-import dev.rekindle.backup.manifest.Manifest;
-import dev.rekindle.backup.node.KeepPlan;
-import dev.rekindle.backup.retention.PruneJob;
-import dev.rekindle.backup.retention.RetentionPolicy;
+import dev.rekindle.backup.keep.KeepPlan;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.OutputClosedException;
 import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
-import dev.rekindle.recovery.lookup.Stores;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.Catalogue;
+import dev.rekindle.repository.catalogue.CatalogueReader;
+import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.retention.PruneJob;
+import dev.rekindle.repository.retention.RetentionPolicy;
+import dev.rekindle.source.Stores;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
+import dev.rekindle.source.failure.ErrorReports;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /** Makes room, takes one backup and runs retention. */
@@ -47,7 +48,7 @@ record KeepRun(
                 }
                 BackupResult result = new BackupPipeline(
                                 store, task.backupOptions().signer(), this::onEvent, clock)
-                        .run(request(requested));
+                        .run(task.backupOptions().withHistory(request(requested), console));
                 log.backedUp(task.url().resolve("").toString(), result);
             } finally {
                 agent.running(Optional.empty());
@@ -83,6 +84,9 @@ record KeepRun(
     private void makeRoom(ObjectStore store, long bytes) throws CommandFailedException, IOException {
         FreeSpaceCheck space = task.freeSpace();
         if (!space.hasSpaceFor(bytes)) {
+            // This pass precedes the backup that would publish an undo, and must keep the last backup before that
+            // restore.
+            pruneJob.setUnpublished(task.backupOptions().knownHistory(console));
             log.retentionDone(pruneJob.run(store, catalogue(store), retention()));
         }
         if (task.isControlPlane() && !space.hasSpaceFor(bytes)) {
@@ -97,8 +101,8 @@ record KeepRun(
         return agent.schedule().map(KeepPlan.Schedule::retention).orElse(task.retention());
     }
 
-    private static Catalogue catalogue(ObjectStore store) throws IOException {
-        return new CatalogueReader(store, Optional.empty()).read(ObjectPrefix.ROOT);
+    private Catalogue catalogue(ObjectStore store) throws IOException {
+        return new CatalogueReader(store, task.verifier()).read(ObjectPrefix.ROOT);
     }
 
     private void onEvent(BackupEvent event) {
@@ -111,6 +115,7 @@ record KeepRun(
     private void prune(ObjectStore store) throws IOException {
         try {
             recorder.backupCompleted(store);
+            pruneJob.setUnpublished(List.of());
             log.retentionDone(pruneJob.run(store, catalogue(store), retention()));
             pruneJob.sweep(store);
         } catch (OutputClosedException e) {

@@ -1,12 +1,17 @@
 package dev.rekindle.cli.keep;
 
-import dev.rekindle.backup.node.AgentFiles;
-import dev.rekindle.backup.retention.RetentionPolicy;
+import dev.rekindle.backup.keep.AgentFiles;
 import dev.rekindle.cli.store.BackupJob;
 import dev.rekindle.cli.store.BackupOptionsMixin;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.repository.manifest.ManifestSigner;
+import dev.rekindle.repository.manifest.ManifestVerifier;
+import dev.rekindle.repository.retention.RetentionPolicy;
 import dev.rekindle.timetable.Timetable;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** What the flags of {@code keep} ask for. An agent's schedule replaces the timetable, the retention and the window. */
@@ -19,7 +24,17 @@ record KeepTask(
         Optional<MetricsFile> metrics,
         Optional<AgentFiles> agent,
         boolean continuous,
-        Optional<Duration> window) {
+        Optional<Duration> window,
+        List<Path> verifyKeys) {
+    /** Returns empty unless the backups are signed. It reads the keys anew, as each backup does. */
+    Optional<ManifestVerifier> verifier() throws IOException {
+        Optional<ManifestSigner> signer = backupOptions.signer();
+        return signer.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ManifestVerifier.of(
+                        verifyKeys, List.of(signer.get().publicKeyPem()), ManifestVerifier.Demand.REQUIRED));
+    }
+
     KeepSource source() {
         return new KeepSource(job.endpoints(), job.connection());
     }

@@ -4,9 +4,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.BackupPipeline;
 import dev.rekindle.backup.BackupRequest;
 import dev.rekindle.backup.BackupResult;
-import dev.rekindle.backup.manifest.Manifest;
-import dev.rekindle.backup.manifest.ManifestJson;
-import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.backup.spool.Spool;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.cli.snapshot.EtcdOptions;
@@ -20,10 +17,13 @@ import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
-import dev.rekindle.recovery.failure.ErrorReports;
-import dev.rekindle.recovery.lookup.Stores;
+import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.manifest.ManifestJson;
+import dev.rekindle.repository.manifest.ManifestSigner;
+import dev.rekindle.source.Stores;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
+import dev.rekindle.source.failure.ErrorReports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -97,7 +97,8 @@ final class BackupCommand implements Subcommand {
         BackupResult result;
         try (ObjectStore store = Stores.openDirectory(url, console);
                 var progress = new SaveProgress(console, request.keys().object().name())) {
-            result = new BackupPipeline(store, signer, progress, clock).run(request);
+            result =
+                    new BackupPipeline(store, signer, progress, clock).run(backupOptions.withHistory(request, console));
         } catch (SnapshotCorruptException e) {
             throw ErrorReports.ofSnapshot("the snapshot from etcd", e).asException();
         }

@@ -1,17 +1,18 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.backup.catalogue.Catalogue;
-import dev.rekindle.backup.catalogue.CatalogueEntry;
-import dev.rekindle.backup.log.ChangeLog;
-import dev.rekindle.backup.log.ListedSegment;
-import dev.rekindle.backup.log.LogIndex;
-import dev.rekindle.backup.log.LogRetention;
 import dev.rekindle.backup.recorder.RecorderOptions;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
-import dev.rekindle.recovery.failure.CommandFailedException;
-import dev.rekindle.recovery.failure.ErrorReport;
+import dev.rekindle.repository.catalogue.Catalogue;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
+import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.repository.log.ListedSegment;
+import dev.rekindle.repository.log.LogIndex;
+import dev.rekindle.repository.log.LogRetention;
+import dev.rekindle.repository.select.Repository;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,18 +67,12 @@ record LogPrune(List<CatalogueEntry> entries, List<ListedSegment> expired) {
     }
 
     /** Shortens each log, unless this is a dry run or its backups are in doubt. */
-    static LogPrune run(
-            ObjectStore store,
-            TrustOptions trust,
-            Catalogue catalogue,
-            Duration window,
-            boolean dryRun,
-            Console console)
-            throws IOException {
+    static LogPrune run(Repository repository, Duration window, boolean dryRun, Console console) throws IOException {
+        Catalogue catalogue = repository.catalogue();
         var entries = new ArrayList<>(catalogue.entries());
         var expired = new ArrayList<ListedSegment>();
         for (ObjectPrefix directory : catalogue.logs()) {
-            var log = new ChangeLog(store, directory, trust.verifier(), List.of());
+            ChangeLog log = repository.log(directory);
             Predicate<CatalogueEntry> isBeside =
                     entry -> entry.directory().equals(log.directory().value());
             List<CatalogueEntry> own = entries.stream()

@@ -2,21 +2,21 @@ package dev.rekindle.cli.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.backup.drill.DrillReport;
-import dev.rekindle.backup.drill.DrillVerdict;
-import dev.rekindle.backup.drill.Fact;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.drill.Drill;
+import dev.rekindle.drill.DrillCluster;
+import dev.rekindle.drill.DrillOptions;
+import dev.rekindle.drill.DrillScenario;
+import dev.rekindle.drill.DrillSnapshots;
+import dev.rekindle.drill.LocalScenario;
+import dev.rekindle.drill.TemporaryEtcd;
+import dev.rekindle.drill.UserSnapshot;
+import dev.rekindle.drill.UserSnapshotScenario;
+import dev.rekindle.drill.Workload;
+import dev.rekindle.drill.check.DrillReport;
+import dev.rekindle.drill.check.DrillVerdict;
+import dev.rekindle.drill.check.Fact;
 import dev.rekindle.localize.request.Expectations;
-import dev.rekindle.recovery.drill.Drill;
-import dev.rekindle.recovery.drill.DrillCluster;
-import dev.rekindle.recovery.drill.DrillOptions;
-import dev.rekindle.recovery.drill.DrillScenario;
-import dev.rekindle.recovery.drill.DrillSnapshots;
-import dev.rekindle.recovery.drill.LocalScenario;
-import dev.rekindle.recovery.drill.TemporaryEtcd;
-import dev.rekindle.recovery.drill.UserSnapshotFile;
-import dev.rekindle.recovery.drill.UserSnapshotScenario;
-import dev.rekindle.recovery.drill.Workload;
 import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.SnapshotShape;
@@ -66,7 +66,7 @@ class DrillIT {
     private static DrillReport runLocalDrill(EtcdVersion version, Path work) throws Exception {
         Files.createDirectories(work);
         try (DrillScenario scenario = new LocalScenario(version.binaries().etcd(), work, WORKLOAD, "test")) {
-            return new Drill(scenario, InstantSource.system(), step -> {}).run();
+            return Drill.run(scenario, InstantSource.system(), step -> {});
         }
     }
 
@@ -113,7 +113,7 @@ class DrillIT {
         Path notEtcd = Path.of("/bin/false");
         DrillReport report;
         try (DrillScenario scenario = new LocalScenario(notEtcd, work, WORKLOAD, "test")) {
-            report = new Drill(scenario, InstantSource.system(), step -> {}).run();
+            report = Drill.run(scenario, InstantSource.system(), step -> {});
         }
 
         assertThat(report.exitCode()).isEqualTo(ExitCode.ENVIRONMENT);
@@ -138,11 +138,11 @@ class DrillIT {
         Path etcd = EtcdVersion.V3_6.binaries().etcd();
         try (DrillScenario scenario = new UserSnapshotScenario(
                 etcd,
-                new UserSnapshotFile("mine.db", snapshot, Expectations.NONE),
+                UserSnapshot.ofFile("mine.db", snapshot, Expectations.NONE),
                 work,
                 DrillOptions.DEFAULTS,
                 "test")) {
-            return new Drill(scenario, InstantSource.system(), step -> {}).run();
+            return Drill.run(scenario, InstantSource.system(), step -> {});
         }
     }
 }

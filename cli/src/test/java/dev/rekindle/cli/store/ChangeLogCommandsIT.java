@@ -3,21 +3,25 @@ package dev.rekindle.cli.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rekindle.backup.encoding.Compression;
-import dev.rekindle.backup.encoding.ObjectEncoding;
-import dev.rekindle.backup.encoding.RecipientKey;
-import dev.rekindle.backup.encoding.Recipients;
-import dev.rekindle.backup.etcd.ConnectionOptions;
-import dev.rekindle.backup.log.ChangeLog;
-import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.cli.ChosenSnapshot;
 import dev.rekindle.cli.CommandLineRun;
 import dev.rekindle.cli.drill.StoreFixture;
+import dev.rekindle.drill.DrillRecorder;
+import dev.rekindle.etcd.ConnectionOptions;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.url.StoreUrl;
-import dev.rekindle.recovery.drill.DrillRecorder;
-import dev.rekindle.recovery.lookup.BuildDirectory;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.StoredHistory;
+import dev.rekindle.repository.encoding.Compression;
+import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.encoding.RecipientKey;
+import dev.rekindle.repository.encoding.Recipients;
+import dev.rekindle.repository.history.HistoryRecord;
+import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.repository.manifest.ManifestSigner;
+import dev.rekindle.source.BuildDirectory;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdKeyValue;
@@ -142,7 +146,7 @@ class ChangeLogCommandsIT {
 
     @Test
     void pointsToNewerChangesAndToTheRevisionForOtherMembers() {
-        assertThat(restore().orFail().err()).contains("may have newer changes", "--at end");
+        assertThat(restore().orFail().err()).contains("has newer changes", "--at end");
         String timeline = CommandLineRun.inJson("list", url)
                 .orFail()
                 .json()
@@ -163,9 +167,10 @@ class ChangeLogCommandsIT {
     @ParameterizedTest
     @CsvSource({
         "--at noon, is not a time",
-        "--at 2020-01-01T00:00Z, the nearest time",
-        "--at-revision 999, choose from",
+        "--at 2020-01-01T00:00Z, the nearest recorded time",
+        "--at-revision 999, the log has",
         "--at end --at-revision 3, mutually exclusive",
+        "--before now --at end, mutually exclusive",
         "--timeline x, requires --at-revision",
         "--replay-increments, signs nothing",
         "--at-revision 3 --bump-revision 3 --mark-compacted, past revision 6"
@@ -194,9 +199,9 @@ class ChangeLogCommandsIT {
         assertThat(ChosenSnapshot.of(recovery, "--at=end").keys()).containsExactly("/later");
         assertThat(ChosenSnapshot.of(recovery).text()).contains("/second-", " ago", "--at end");
         assertThat(ChosenSnapshot.of(recovery, "--at=2999-01-01T00:00Z").text())
-                .contains("does not cover", "/second-", "before the time asked for");
-        assertThat(ChosenSnapshot.refusal(recovery, "--at=2020-01-01T00:00Z")).contains("for the oldest, pass --at");
-        assertThat(ChosenSnapshot.refusal(recovery, "--at-revision=999")).contains("choose from");
+                .contains("after the last recorded time", "last recorded state", "revision " + (deletion + 1));
+        assertThat(ChosenSnapshot.refusal(recovery, "--at=2020-01-01T00:00Z")).contains("--from " + url + "first-");
+        assertThat(ChosenSnapshot.refusal(recovery, "--at-revision=999")).contains("the log has");
         assertThat(ChosenSnapshot.refusal("--latest", url)).contains("--decrypt-key");
         assertThat(ChosenSnapshot.refusal("--from", url, "--verify-key", key("other.pub")))
                 .contains("no verified backup");
@@ -216,7 +221,7 @@ class ChangeLogCommandsIT {
 
         assertThat(ChosenSnapshot.of("--from", directory, key, "--at", second.minusMillis(1))
                         .text())
-                .contains("no change log", "/first-");
+                .contains("no change log", "/first-", "before the time asked for");
         assertThat(ChosenSnapshot.of("--file", first, key).keys()).containsExactly("/keys/a");
         assertThat(ChosenSnapshot.refusal("--file", first, key, "--at=end")).contains("selects its own backup");
         assertThat(ChosenSnapshot.refusal("--file", Files.copy(first, directory.resolve("alone.enc")), key))
@@ -243,6 +248,78 @@ class ChangeLogCommandsIT {
     }
 
     @Test
+    void everyReadingCommandTakesAPathOrARecoveryFile() {
+        Path file = directory.resolve("recovery");
+        run("key", "recovery", file, "--location", url).orFail();
+        for (String command : List.of("list", "log", "verify --deep", "prune --keep-last=1 --dry-run")) {
+            Object[] words = command.split(" ", -1);
+            run(join(words, shared.resolve("store"))).orFail();
+            run(join(words, "--from", url)).orFail();
+            CommandLineRun.of(join(words, "--recovery-file", file)).orFail();
+        }
+        Path built = directory.resolve("built.db");
+
+        JsonNode older = json("snapshot", "build", built, "--recovery-file", file, "--before", second);
+
+        assertThat(older.path("revision").asLong()).isEqualTo(2);
+        assertThat(older.path("warnings").toString()).contains("has newer changes");
+        CommandLineRun.of("restore", "--from", built, "--data-dir", directory.resolve("older"))
+                .orFail();
+        assertThat(json("restore", "--recovery-file", file, "--data-dir", data())
+                        .path("warnings")
+                        .toString())
+                .contains("has newer changes");
+    }
+
+    @Test
+    void namesTheEndForALaterTime() {
+        CommandLineRun refused = restore("--at", second.plusSeconds(200));
+
+        assertThat(refused.exit()).isEqualTo(40);
+        assertThat(refused.err()).contains("quiet", "--at end", "--at-revision " + (deletion + 1));
+    }
+
+    @Test
+    void buildsFromAnOlderBackupIfTheNewestIsDamaged() throws IOException {
+        copy(directory.toUri());
+        damage("second-*.enc");
+
+        JsonNode built = json("snapshot", "build", directory, data());
+
+        assertThat(built.path("revision").asLong()).isEqualTo(deletion + 1);
+        assertThat(built.at("/replay/base").asText()).startsWith("first-");
+        assertThat(built.path("warnings").toString()).contains("second-");
+        damage("first-*.enc");
+        assertThat(run("snapshot", "build", directory, directory.resolve("none"))
+                        .exit())
+                .isEqualTo(20);
+        assertThat(run("verify", "--deep", directory).out()).contains("nothing restorable", "0 of 3 sound");
+    }
+
+    @Test
+    void failsToVerifyALogWithoutABackup() throws IOException {
+        copy(directory.toUri());
+        try (var files = Files.newDirectoryStream(directory, Files::isRegularFile)) {
+            for (Path file : files) {
+                Files.delete(file);
+            }
+        }
+
+        assertThat(List.of(run("verify", directory), run("verify", "--deep", directory)))
+                .allMatch(verify -> verify.exit() == 20 && verify.out().contains("nothing restorable"));
+    }
+
+    private void damage(String glob) throws IOException {
+        try (var files = Files.newDirectoryStream(directory, glob)) {
+            for (Path file : files) {
+                byte[] bytes = Files.readAllBytes(file);
+                bytes[bytes.length / 2] ^= 1;
+                Files.write(file, bytes);
+            }
+        }
+    }
+
+    @Test
     void needsTheRightKeys() {
         assertThat(CommandLineRun.inJson("log", url).json().at("/error/next").asText())
                 .contains("--decrypt-key");
@@ -265,6 +342,29 @@ class ChangeLogCommandsIT {
                         .path("revision")
                         .asLong())
                 .isEqualTo(deletion - 1);
+    }
+
+    @Test
+    void copiesAnEarlierBackupToAPathAndOnwardsWithItsHistory() throws IOException {
+        Path near = Files.createDirectory(directory.resolve("near"));
+        Path far = Files.createDirectory(directory.resolve("far"));
+        Path file = directory.resolve("recovery");
+        run("key", "recovery", file, "--location", url).orFail();
+
+        JsonNode copy = CommandLineRun.inJson(
+                        "copy", near, "--recovery-file", file, "--before", second, "--drop-signature")
+                .orFail()
+                .json();
+        assertThat(copy.path("object").asText()).contains("first-");
+        assertThat(copy.has("logSegments")).isFalse();
+
+        try (var store = FileStore.open(near)) {
+            StoredHistory.publish(store, ObjectPrefix.ROOT, HistoryRecord.undone(second, "aa"), Optional.empty());
+        }
+        CommandLineRun.of(
+                        "copy", "--from", Path.of(URI.create(copy.path("object").asText())), far)
+                .orFail();
+        assertThat(far).isDirectoryRecursivelyContaining("glob:**.record");
     }
 
     @Test
@@ -316,7 +416,7 @@ class ChangeLogCommandsIT {
         assertThat(CommandLineRun.of("prune", directory.toUri(), "--delete-log", "--min-age=0")
                         .err())
                 .contains("stop its recorder");
-        List<Path> files = ageLog();
+        List<Path> files = age("change_log");
         prune("--delete-log", "--dry-run");
         assertThat(files).allMatch(Files::exists);
 
@@ -346,15 +446,10 @@ class ChangeLogCommandsIT {
     @Tag("soak")
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void earlierReleaseLeavesTheLogAlone(String commit) throws IOException {
-        String jars = Command.of(Path.of("../test/released/build"), "--cli", commit)
-                .within(Duration.ofMinutes(30))
-                .run()
-                .orFail()
-                .out()
-                .strip();
+        String jars = buildEarlier(commit);
         URI copy = directory.toUri();
         copy(copy);
-        List<Path> files = ageLog();
+        List<Path> files = age("change_log");
 
         assertThat(runEarlier(jars, "list", copy)).contains("2 backups");
         runEarlier(jars, "verify", "--deep", copy, "--decrypt-key", key("b.key"));
@@ -373,9 +468,71 @@ class ChangeLogCommandsIT {
         assertThat(files).allMatch(Files::exists);
         assertThat(run("verify", "--deep", copy).orFail().out()).contains("chain and every byte verified");
         // It knows no pins, so it has deleted the first backup.
-        assertThat(run("snapshot", "build", copy, data(), "--at", second).err()).contains("the nearest time");
+        assertThat(run("snapshot", "build", copy, data(), "--at", second).err()).contains("the nearest recorded time");
         assertThat(json("snapshot", "build", copy, data()).path("revision").asLong())
                 .isEqualTo(deletion + 1);
+    }
+
+    @Test
+    @Tag("soak")
+    @Timeout(value = 40, unit = TimeUnit.MINUTES)
+    void earlierReleaseLeavesHistoryRecordsAlone(@TempDir Path copied) throws IOException {
+        String jars = buildEarlier("267ccc96");
+        URI store = directory.toUri();
+        String trust = "--verify-key=" + key("sign.pub");
+        String sign = "--sign-key=" + key("sign.key");
+        String decrypt = "--decrypt-key=" + key("b.key");
+        copy(store);
+        String cluster = json("accept", store, sign).path("clusterId").asText();
+        try (ObjectStore objects = StoreUrl.parse(store.toString()).openDirectory(Map.of())) {
+            Instant longAgo = second.minus(Duration.ofDays(30));
+            for (HistoryRecord record : List.of(
+                    HistoryRecord.undone(longAgo, "abc"),
+                    new HistoryRecord(HistoryRecord.Kind.RESTORED, longAgo, cluster, 1, true, Optional.of("old.db")))) {
+                StoredHistory.publish(
+                        objects, ObjectPrefix.ROOT, record, Optional.of(ManifestSigner.of(key("sign.key"))));
+            }
+        }
+        List<Path> records = age(BackupKeys.historyOf(ObjectPrefix.ROOT).value());
+        age("change_log");
+
+        assertThat(runEarlier(jars, "list", store, trust)).contains("2 backups");
+        runEarlier(jars, "verify", "--deep", store, trust, decrypt);
+        assertThat(runEarlier(
+                        jars,
+                        "restore",
+                        "--latest",
+                        store,
+                        "--at=end",
+                        trust,
+                        decrypt,
+                        "--data-dir",
+                        shared.resolve("earlier")))
+                .containsPattern("revision:? +" + (deletion + 1) + "\\b");
+        runEarlier(jars, "copy", store, copied.toUri(), trust, sign);
+        // The first pass deletes the log, which pins the older backup.
+        runEarlier(jars, "prune", store, trust, "--keep-last=1", "--min-age=0", "--delete-log");
+        runEarlier(jars, "prune", store, trust, "--keep-last=1", "--min-age=0");
+
+        assertThat(directory).isDirectoryNotContaining("glob:**/first-*");
+        assertThat(records).hasSize(3).allMatch(Files::exists);
+        JsonNode history = json("list", store).path("history");
+        assertThat(history.path("ignored"))
+                .as("records with a wrong digest or signature")
+                .isEmpty();
+        assertThat(history.findValuesAsText("kind")).contains("RESTORED", "ACCEPTED");
+        run("verify", "--deep", store).orFail();
+        assertThat(json("snapshot", "build", copied, data()).path("revision").asLong())
+                .isEqualTo(deletion + 1);
+    }
+
+    private static String buildEarlier(String commit) {
+        return Command.of(Path.of("../test/released/build"), "--cli", commit)
+                .within(Duration.ofMinutes(30))
+                .run()
+                .orFail()
+                .out()
+                .strip();
     }
 
     private static String runEarlier(String jars, Object... words) {
@@ -389,9 +546,9 @@ class ChangeLogCommandsIT {
                 .out();
     }
 
-    /** Makes the copied segments and pins too old for any guard, and returns them. */
-    private List<Path> ageLog() throws IOException {
-        try (Stream<Path> paths = Files.walk(directory.resolve("change_log"))) {
+    /** Makes the files in a subdirectory of the copy too old for any guard, and returns them. */
+    private List<Path> age(String subdirectory) throws IOException {
+        try (Stream<Path> paths = Files.walk(directory.resolve(subdirectory))) {
             List<Path> files = paths.filter(Files::isRegularFile).toList();
             for (Path file : files) {
                 Files.setLastModifiedTime(file, FileTime.from(second.minus(Duration.ofDays(30))));

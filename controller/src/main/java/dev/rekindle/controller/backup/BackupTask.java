@@ -4,14 +4,9 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.BackupAttempt;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
-import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.BackupOptions;
 import dev.rekindle.backup.BackupPipeline;
 import dev.rekindle.backup.BackupRequest;
-import dev.rekindle.backup.encoding.ObjectEncoding;
-import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.backup.etcd.StreamLimits;
-import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.spool.Spool;
 import dev.rekindle.controller.backup.BackupStatuses.BackupId;
 import dev.rekindle.controller.destination.OpenDestination;
@@ -19,13 +14,21 @@ import dev.rekindle.controller.etcd.EtcdSources;
 import dev.rekindle.controller.etcd.EtcdSources.ResolvedEtcd;
 import dev.rekindle.controller.etcd.EtcdSources.SourceProblems;
 import dev.rekindle.controller.kube.PrivateFiles;
+import dev.rekindle.controller.lineage.KnownRestores;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import dev.rekindle.controller.status.Problems.ApiRejection;
+import dev.rekindle.etcd.EtcdException;
+import dev.rekindle.etcd.StreamLimits;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.StoredHistory;
+import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.history.HistoryRecord;
+import dev.rekindle.repository.manifest.Manifest;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.time.Duration;
@@ -183,7 +186,7 @@ final class BackupTask extends AttemptTask {
                         .addKeyValue("backup", id)
                         .addKeyValue("key", adopted.stored().key())
                         .log("adopted a complete backup that an earlier attempt stored");
-                return adopted;
+                return publishAcceptance(backup, destination, adopted);
             }
             BackupKeys keys = leftovers.keyBlocked()
                     ? fallbackKeys(backup, destination.encoding())
@@ -205,12 +208,26 @@ final class BackupTask extends AttemptTask {
                 new BackupPipeline(destination.store(), destination.signer(), progress, services.clock())
                         .run(request(backup, etcd, keys, destination.encoding()));
             } catch (ObjectStoreException e) {
-                return artifacts.adoptAfterConflict(e, keys.object());
+                return publishAcceptance(backup, destination, artifacts.adoptAfterConflict(e, keys.object()));
             } catch (EtcdException e) {
                 throw SourceProblems.of(backup.getSpec().source(), e);
             }
-            return artifacts.readBack(keys.object());
+            return publishAcceptance(backup, destination, artifacts.readBack(keys.object()));
         }
+    }
+
+    private VerifiedBackup publishAcceptance(EtcdBackup backup, OpenDestination destination, VerifiedBackup verified)
+            throws IOException {
+        Optional<HistoryRecord> accepted =
+                KnownRestores.accepted(services.transitions(backup).completed(verified, progress.timings()));
+        if (accepted.isPresent()) {
+            StoredHistory.publish(
+                    destination.store(),
+                    BackupKeys.directoryOf(new ObjectKey(verified.stored().key())),
+                    accepted.get(),
+                    destination.signer());
+        }
+        return verified;
     }
 
     /** Derives the keys from {@code status.startTime}, so that all attempts use the same ones. */
@@ -321,6 +338,7 @@ final class BackupTask extends AttemptTask {
                 .withComparison(comparison)
                 .withDiscovery(etcd.discovery())
                 .withEncoding(encoding)
+                .withHistory(services.history(backup))
                 .withSpool(
                         services.settings().spoolDirectory().map(directory -> new Spool(directory, Spool.USUAL_FLOOR)));
         var subject = new Manifest.Subject(

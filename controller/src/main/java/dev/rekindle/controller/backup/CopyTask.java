@@ -6,12 +6,7 @@ import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.CopyReport;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.StoredObjectReport;
-import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.BackupRequest;
-import dev.rekindle.backup.copy.BackupCopy;
-import dev.rekindle.backup.copy.CopyRequest;
-import dev.rekindle.backup.copy.CopySignature;
-import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.controller.backup.BackupStatuses.BackupId;
 import dev.rekindle.controller.backup.CopyScheduler.CopyDecision;
 import dev.rekindle.controller.destination.OpenDestination;
@@ -22,10 +17,17 @@ import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.copy.BackupCopy;
+import dev.rekindle.repository.copy.CopyRequest;
+import dev.rekindle.repository.copy.CopySignature;
+import dev.rekindle.repository.mirror.Mirror;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -148,12 +150,19 @@ final class CopyTask extends AttemptTask {
             StoredArtifacts artifacts = StoredArtifacts.ofCopy(to, backup);
             var keys = new BackupKeys(
                     new ObjectKey(original.key()), new ObjectKey(Objects.requireNonNull(original.manifestKey())));
+            // The status pins the manifest's version, so it can be signed even without a signature to check.
+            var signature = CopySignature.of(from.verifier(), to.signer());
+            var history = new LinkedHashSet<>(
+                    Mirror.trustedHistory(from.store(), BackupKeys.directoryOf(keys.object()), signature)
+                            .records());
+            history.addAll(services.history(backup));
             var request = new CopyRequest(
                     keys,
                     keys,
-                    signature(from, to),
+                    signature,
                     Optional.ofNullable(original.manifestVersion()).map(ObjectVersion::new),
-                    metadata(backup, original));
+                    metadata(backup, original),
+                    List.copyOf(history));
             var copy = new BackupCopy(from.store(), to.store(), bytesRead::set);
             try {
                 switch (artifacts.inspect(keys.object())) {
@@ -206,20 +215,6 @@ final class CopyTask extends AttemptTask {
             return;
         }
         copy.run(request);
-    }
-
-    /**
-     * Chooses how to sign the copy. The status pins the manifest's version, so it can be signed even without a
-     * signature to check.
-     */
-    private static CopySignature signature(OpenDestination from, OpenDestination to) {
-        Optional<ManifestSigner> signer = to.signer();
-        if (signer.isEmpty()) {
-            return new CopySignature.Drop(from.verifier());
-        }
-        return from.verifier()
-                .<CopySignature>map(verifier -> new CopySignature.Replace(verifier, signer.get()))
-                .orElseGet(() -> new CopySignature.SignUnchecked(signer.get()));
     }
 
     private static Metadata metadata(EtcdBackup backup, StoredObjectReport original) {

@@ -8,7 +8,6 @@ import dev.rekindle.api.schedule.ContinuousReport;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.ScheduledRun;
 import dev.rekindle.api.schema.DurationText;
-import dev.rekindle.backup.log.RestoreWindow;
 import dev.rekindle.backup.recorder.ContinuousBackup;
 import dev.rekindle.backup.recorder.LogStatus;
 import dev.rekindle.backup.recorder.RecorderOptions;
@@ -17,6 +16,8 @@ import dev.rekindle.controller.status.Conditions;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import dev.rekindle.controller.status.StatusText;
+import dev.rekindle.repository.log.RestoreWindow;
+import dev.rekindle.repository.log.StoredSegment;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -234,7 +235,7 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
         if (needsBase && running.recorder().status().recording()) {
             needsBase = false;
         }
-        if (!needsBase
+        if (!(needsBase || upkeep.needsBase.get())
                 || restoring
                 || !hasPassed(BASE_DELAY, backupSeen, now)
                 || !hasPassed(baseInterval, baseTaken, now)) {
@@ -246,6 +247,7 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
                 return;
             }
             needsBase = false;
+            upkeep.needsBase.set(false);
         } catch (KubernetesClientException e) {
             baseRefusal = Optional.of(new ProblemException(
                     Reason.BACKUP_REFUSED,
@@ -321,6 +323,11 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
         LOG.atInfo().addKeyValue("schedule", key).log("continuous backup: {}", StatusText.truncate(message));
     }
 
+    @Override
+    public void storing(StoredSegment segment) {
+        upkeep.trust(segment);
+    }
+
     private void stop() {
         Running last = running;
         running = null;
@@ -336,7 +343,14 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
 
     @Override
     public void close() {
-        upkeep.close();
-        stop();
+        try (upkeep) {
+            stop();
+            EtcdBackupSchedule schedule = services.caches().schedules().store().get(key);
+            if (schedule != null && uid.equals(schedule.getMetadata().getUid())) {
+                upkeep.copyLast(schedule, services.clock().instant());
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

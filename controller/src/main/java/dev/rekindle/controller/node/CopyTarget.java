@@ -1,10 +1,14 @@
 package dev.rekindle.controller.node;
 
 import dev.rekindle.api.Reason;
-import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.repository.manifest.ManifestSigner;
+import dev.rekindle.repository.mirror.Mirror;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.util.Optional;
@@ -38,8 +42,9 @@ final class CopyTarget implements AutoCloseable {
         }
     }
 
-    /** Returns the signer, if a restore would trust it. */
-    ManifestSigner signer(OpenDestination destination) throws IOException, ProblemException {
+    /** Returns the mirror of a node's disk, if a restore would trust its signatures. */
+    Mirror mirror(ObjectStore disk, OpenDestination destination, ObjectPrefix directory)
+            throws IOException, ProblemException {
         ManifestSigner signer = destination.signer().orElseThrow();
         byte[] sample = new byte[1];
         if (!destination
@@ -52,7 +57,7 @@ final class CopyTarget implements AutoCloseable {
                     "controlPlane.trustedKeys of destination " + name + " lacks the signing key " + signer.keyId()
                             + ", so no restore would take the copy; correct either");
         }
-        return signer;
+        return Mirror.ofNode(disk, new ChangeLog(destination.store(), directory), destination.encoding(), signer);
     }
 
     @Override

@@ -4,12 +4,12 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.destination.DiscoveryReport;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
-import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.controller.backup.DiscoveryLabels;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.kube.PagedList;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.repository.BackupKeys;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
@@ -52,8 +52,7 @@ final class PendingDiscovery {
     }
 
     /** Fails if discovery could not read a backup that may be newer than the newest known one. */
-    void requireNewerRead(String namespace, String cluster, Instant newest, @Nullable Instant before)
-            throws ProblemException {
+    void requireNewerRead(String namespace, String cluster, Instant newest, Instant before) throws ProblemException {
         Optional<DiscoveryReport.Note> unread = PagedList.of(client.resources(EtcdBackupDestination.class))
                 .filter(one -> one.getSpec().discovery() != null && destinations.permits(one, namespace))
                 .flatMap(one -> report(one).stream())
@@ -61,7 +60,7 @@ final class PendingDiscovery {
                 .filter(note -> note.message().startsWith(DiscoveryLabels.UNREAD_NOTE)
                         && note.where().startsWith(namespace + "/" + cluster + "/"))
                 .filter(note -> BackupKeys.stamp(new ObjectKey(note.where()))
-                        .filter(time -> time.isAfter(newest) && SourceLookup.isBefore(time, before))
+                        .filter(time -> time.isAfter(newest) && time.isBefore(before))
                         .isPresent())
                 .findFirst();
         if (unread.isPresent()) {

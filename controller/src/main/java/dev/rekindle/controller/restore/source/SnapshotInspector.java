@@ -4,15 +4,6 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.ManifestNeed;
-import dev.rekindle.backup.BackupKeys;
-import dev.rekindle.backup.catalogue.BackupState;
-import dev.rekindle.backup.catalogue.CatalogueEntry;
-import dev.rekindle.backup.catalogue.CatalogueReader;
-import dev.rekindle.backup.catalogue.DruidDeltas;
-import dev.rekindle.backup.catalogue.ManifestReader;
-import dev.rekindle.backup.manifest.Manifest;
-import dev.rekindle.backup.manifest.ManifestVerifier;
-import dev.rekindle.backup.manifest.SignatureCheck;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotReports;
 import dev.rekindle.controller.status.ProblemException;
@@ -22,6 +13,15 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.repository.BackupKeys;
+import dev.rekindle.repository.catalogue.BackupState;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
+import dev.rekindle.repository.catalogue.CatalogueReader;
+import dev.rekindle.repository.catalogue.DruidDeltas;
+import dev.rekindle.repository.catalogue.ManifestReader;
+import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.manifest.ManifestVerifier;
+import dev.rekindle.repository.manifest.SignatureCheck;
 import dev.rekindle.snapshot.KeyspaceRules;
 import java.io.IOException;
 import java.io.InputStream;
@@ -290,7 +290,7 @@ final class SnapshotInspector {
                     Reason.OBJECT_CHANGED,
                     "the manifest " + object.manifestKey() + " of destination " + destination.name()
                             + " has changed since the restore started: it " + what
-                            + "; find out who writes to the store, and create another EtcdRestore");
+                            + "; find out who writes to the store, and create another EtcdRestore or drill");
         }
     }
 }

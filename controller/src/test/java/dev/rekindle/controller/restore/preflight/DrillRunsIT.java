@@ -212,6 +212,7 @@ class DrillRunsIT {
                 "checks: [{key: k5, matches: '^$'}, {prefix: k, minKeys: 3}, {key: k6}, {key: k5, matches: x}, {key: k5, matches: '('}, {prefix: z}]");
         awaitReason(drill, "WaitingForBackup");
         replays.record();
+        EtcdBackup damaged = fixture.backup("damaged", "etcd", replays.damagedBase(), PreflightFixture.BACKUP_TIME);
         until(() -> !replays.jobs().isEmpty());
         replays.run(replays.jobs().getFirst());
         assertThat(replays.builtKeys()).isNotEmpty();
@@ -224,6 +225,8 @@ class DrillRunsIT {
                 .hasSize(14)
                 .filteredOn(step -> step.result() != DrillResult.PASSED)
                 .hasSize(4);
+        assertThat(run.steps().get(1).message()).contains("is damaged, so the snapshot was built from " + run.backup());
+        assertThat(SuspectBackups.isSuspect(admin.resource(damaged).get())).isTrue();
         assertThat(replays.jobs()).isEmpty();
         assertThat(replays.builtKeys()).isEmpty();
     }
@@ -291,10 +294,10 @@ class DrillRunsIT {
             localize.run(files).orFail();
             pod.getStatus().setInitContainerStatuses(ended("restore-localize", localize.terminationMessage()));
             // As in the pod, the checks start before etcd listens.
-            var report = new FutureTask<>(() -> new CheckProcess()
-                    .run(
+            var report = new FutureTask<>(() -> new CheckProcess(
                             requireNonNull(files.get(TicketFile.DRILL)),
-                            localize.member().clientUrl()));
+                            localize.member().clientUrl())
+                    .run());
             Thread.startVirtualThread(report);
             try (var _ = EtcdProcess.of(version)
                     .plan(localize.member())

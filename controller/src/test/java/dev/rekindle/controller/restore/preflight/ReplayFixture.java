@@ -4,15 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
-import dev.rekindle.backup.catalogue.Listing;
-import dev.rekindle.backup.log.Change;
-import dev.rekindle.backup.log.ChangeLog;
-import dev.rekindle.backup.log.LoggedRevision;
-import dev.rekindle.backup.log.SegmentFile;
-import dev.rekindle.backup.log.SegmentHeader;
-import dev.rekindle.backup.log.SegmentId;
-import dev.rekindle.backup.log.StoredSegment;
-import dev.rekindle.backup.log.TimeMark;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.restore.RestoreModule;
 import dev.rekindle.controller.restore.replay.ReplayJobs;
@@ -21,6 +12,16 @@ import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.repository.catalogue.Listing;
+import dev.rekindle.repository.log.Change;
+import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.repository.log.LoggedRevision;
+import dev.rekindle.repository.log.SegmentFile;
+import dev.rekindle.repository.log.SegmentHeader;
+import dev.rekindle.repository.log.SegmentId;
+import dev.rekindle.repository.log.StoredSegment;
+import dev.rekindle.repository.log.TimeMark;
+import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.PreparedSnapshot;
@@ -88,6 +89,29 @@ final class ReplayFixture implements AutoCloseable {
             append(PreflightFixture.BACKUP_TIME.plusSeconds(10L * i));
         }
         return base;
+    }
+
+    /** Stores a newer base whose damage only a reader of its bytes finds. */
+    StoredObjectReport damagedBase() {
+        Instant time = PreflightFixture.BACKUP_TIME.plusSeconds(3);
+        return fixture.storeSnapshot(
+                "etcd",
+                "damaged",
+                SNAPSHOT,
+                one -> new Manifest(
+                        one.format(),
+                        new Manifest.StoredBytes(
+                                one.object().key(),
+                                one.object().version(),
+                                one.object().size(),
+                                "0".repeat(64),
+                                one.object().checksum()),
+                        one.encoding(),
+                        one.snapshot(),
+                        one.source(),
+                        one.backup(),
+                        new Manifest.Times(time, time, 0),
+                        one.tool()));
     }
 
     /** Stores a segment with one more key. */

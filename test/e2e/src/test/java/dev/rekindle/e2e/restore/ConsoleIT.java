@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ConsoleIT {
     private static final String ETCD = "statefulset/etcd";
     private static final DateTimeFormatter TYPED_TIME =
-            DateTimeFormatter.ofPattern("MMdduuuu\thhmmssa", Locale.US).withZone(ZoneOffset.UTC);
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.US).withZone(ZoneOffset.UTC);
 
     private final KubernetesClient client;
     private final String namespace;
@@ -298,6 +298,7 @@ class ConsoleIT {
         try (PeerOperator _ = PeerOperator.start(client, namespace, OwnerLayout.STATEFUL_SET)) {
             tab.follow(ETCD)
                     .follow("Restore")
+                    .choose("A backup")
                     .select("backup", "before-the-accident")
                     .choose("A new EtcdCluster");
             tab.type("newName", "copy")
