@@ -1,6 +1,5 @@
 package dev.rekindle.source;
 
-import dev.rekindle.repository.log.ListedSegment;
 import dev.rekindle.repository.log.LogIndex;
 import dev.rekindle.repository.log.LoggedRevision;
 import dev.rekindle.repository.log.Segment;
@@ -11,7 +10,7 @@ import dev.rekindle.repository.log.TimeMark;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
+import dev.rekindle.repository.log.SegmentSpan;
 
 /** Reads the changes that may have been committed in a period, oldest first, one segment at a time. */
 public record ChangeHistory(LogIndex index, Instant since, Instant until) {
@@ -21,12 +20,23 @@ public record ChangeHistory(LogIndex index, Instant since, Instant until) {
         void visit(String timeline, Instant before, LoggedRevision revision) throws IOException;
     }
 
+    /** Lists what the index only presumes from the period's start on, so that its gaps are known. */
+    public ChangeHistory listed() throws IOException {
+        return index.aroundDamage(() -> {
+            for (SegmentRun run : index.runs()) {
+                SegmentSpan rest = run.from(header -> !header.end().isBefore(since));
+                boolean _ = !rest.isEmpty() && index.listPresumed(rest);
+            }
+            return this;
+        });
+    }
+
     /** Visits each revision. */
     public void forEach(Visitor visitor) throws IOException {
         for (SegmentRun run : index.runs()) {
-            List<ListedSegment> rest = run.from(header -> !header.end().isBefore(since));
+            SegmentSpan rest = run.from(header -> !header.end().isBefore(since));
             if (!rest.isEmpty() && !run.first().start().isAfter(until)) {
-                SegmentHeader first = index.log().header(rest.getFirst()).header();
+                SegmentHeader first = index.log().header(rest.first()).header();
                 long earlier = first.marks().stream()
                         .filter(mark -> mark.answered().isBefore(since))
                         .mapToLong(TimeMark::revision)
@@ -37,7 +47,7 @@ public record ChangeHistory(LogIndex index, Instant since, Instant until) {
         }
     }
 
-    private void read(List<ListedSegment> segments, long afterRevision, Visitor visitor) throws IOException {
+    private void read(SegmentSpan segments, long afterRevision, Visitor visitor) throws IOException {
         try (SegmentReader reader = index.log().read(segments)) {
             while (reader.hasNext()) {
                 Segment segment = reader.next();

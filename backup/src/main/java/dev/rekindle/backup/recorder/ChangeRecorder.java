@@ -7,7 +7,6 @@ import dev.rekindle.etcd.Endpoint;
 import dev.rekindle.etcd.EtcdConnection;
 import dev.rekindle.etcd.EtcdException;
 import dev.rekindle.etcd.MemberStatus;
-import dev.rekindle.repository.log.ListedSegment;
 import dev.rekindle.repository.log.LogException;
 import dev.rekindle.repository.log.SegmentHeader;
 import dev.rekindle.repository.log.SegmentId;
@@ -120,17 +119,13 @@ final class ChangeRecorder {
 
     private void load() throws IOException {
         timeline = null;
-        Optional<ListedSegment> last = maintenance.load();
-        newest = last.map(ListedSegment::id);
+        newest = maintenance.load();
         try {
-            if (last.isPresent()) {
+            if (newest.isPresent()) {
                 timeline =
-                        new Timeline(config, memory, Timeline.after(config.log().header(last.get())));
+                        new Timeline(config, memory, Timeline.after(config.log().header(newest.get())));
             }
-        } catch (LogException e) {
-            if (e.reason() != LogException.Reason.DAMAGED) {
-                throw e;
-            }
+        } catch (LogException _) {
             cause = Optional.of("the last segment cannot be trusted");
         }
         loaded = true;

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.time.Instant;
 
 /** Records one etcd in a change log and keeps its window, through every failure, until it is closed. Thread-safe. */
 public final class ContinuousBackup implements AutoCloseable {
@@ -18,6 +19,7 @@ public final class ContinuousBackup implements AutoCloseable {
      * What to record, and where. The caller closes the log's store afterwards.
      *
      * @param reservedBytes free space that the log never uses, if the store knows its free space
+     * @param ownedSince what the store got earlier is somebody else's, and retention leaves it
      */
     public record Config(
             ChangeLog log,
@@ -26,7 +28,20 @@ public final class ContinuousBackup implements AutoCloseable {
             Source etcd,
             Duration window,
             long reservedBytes,
-            RecorderOptions options) {}
+            RecorderOptions options,
+            Instant ownedSince) {
+        /** Owns the whole log. */
+        public Config(
+                ChangeLog log,
+                ObjectEncoding encoding,
+                Optional<ManifestSigner> signer,
+                Source etcd,
+                Duration window,
+                long reservedBytes,
+                RecorderOptions options) {
+            this(log, encoding, signer, etcd, window, reservedBytes, options, Instant.MIN);
+        }
+    }
 
     /** Finds etcd. */
     public interface Source {

@@ -2,7 +2,6 @@ package dev.rekindle.backup.recorder;
 
 import dev.rekindle.backup.recorder.ContinuousBackup.Config;
 import dev.rekindle.backup.recorder.RecorderState.Part;
-import dev.rekindle.repository.log.ListedSegment;
 import dev.rekindle.repository.log.LogIndex;
 import dev.rekindle.repository.log.LogRetention;
 import dev.rekindle.repository.log.SegmentHeader;
@@ -12,8 +11,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.ArrayList;
+import dev.rekindle.repository.log.SegmentId;
+import dev.rekindle.repository.log.SegmentRun;
+import dev.rekindle.repository.log.SegmentSpan;
 
-/** Does all that takes a listing: reads the window, asks for a base, and deletes old segments. */
+/** Does all that takes a listing: checks the store, asks for a base, and deletes old segments. */
 final class LogMaintenance {
     /** An hour of a busy etcd. */
     private static final int MAX_RECOUNTED = 720;
@@ -24,49 +27,57 @@ final class LogMaintenance {
     private final RecorderOptions options;
     private final RecorderState state;
     private final LogSummary summary;
+    private final LogSurvey survey;
     private final AtomicBoolean backedUp = new AtomicBoolean();
-    private volatile List<ListedSegment> uncounted = List.of();
+    private volatile List<SegmentSpan> uncounted = List.of();
     private volatile boolean loaded;
     private volatile Countdown shorteningDue = Countdown.of(Duration.ZERO);
     private Countdown spaceCheckDue = Countdown.of(Duration.ZERO);
     private long uncheckedBytes;
     private Countdown retentionDue = Countdown.of(Duration.ZERO);
+    private Countdown checkDue = Countdown.of(Duration.ZERO);
     private Countdown baseDue = Countdown.of(Duration.ZERO);
     private String listedTimeline = "";
+    private boolean isKeptByStore;
 
     LogMaintenance(Config config, RecorderState state, LogSummary summary) {
         this.config = config;
         this.options = config.options();
         this.state = state;
         this.summary = summary;
+        this.survey = new LogSurvey(config, state, summary);
     }
 
     /** Reads the window, and returns the newest segment. */
-    synchronized Optional<ListedSegment> load() throws IOException {
-        LogIndex index = summary.list(config.log());
-        index.runs().reversed().stream().findFirst().ifPresent(run -> summary.continueFrom(run.last()));
-        List<ListedSegment> newestFirst = index.segments().reversed();
+    synchronized Optional<SegmentId> load() throws IOException {
+        LogIndex index = survey.check(true);
+        List<SegmentRun> runs = index.runs();
+        runs.reversed().stream().findFirst().ifPresent(run -> summary.continueFrom(run.last()));
         if (!loaded) {
-            uncounted = newestFirst.stream()
-                    .limit(MAX_RECOUNTED)
-                    .takeWhile(each -> each.object()
-                            .lastModified()
-                            .plus(RECOUNT_PERIOD)
-                            .isAfter(newestFirst.getFirst().object().lastModified()))
-                    .toList()
-                    .reversed();
+            uncounted = index.aroundDamage(() -> lastHour(index.runs()));
             loaded = true;
             state.signal();
         }
-        return newestFirst.stream().findFirst();
+        return index.layout().last();
+    }
+
+    private static List<SegmentSpan> lastHour(List<SegmentRun> runs) throws IOException {
+        var spans = new ArrayList<SegmentSpan>();
+        for (SegmentRun run : runs.reversed()) {
+            Instant start = runs.getLast().last().end().minus(RECOUNT_PERIOD);
+            SegmentSpan recent = run.from(header -> header.end().isAfter(start));
+            long room = MAX_RECOUNTED - SegmentSpan.count(spans);
+            spans.addFirst(recent.slice(Math.max(0, recent.count() - room), recent.count()));
+        }
+        return spans;
     }
 
     /** Counts the activity before this process started, once. */
     void recount() throws InterruptedException {
         state.await(Duration.ofDays(1), () -> loaded);
         try {
-            for (ListedSegment segment : uncounted) {
-                summary.count(config.log().header(segment).header());
+            for (SegmentSpan span : uncounted) {
+                config.log().forEachHeader(span, summary::count);
             }
         } catch (IOException _) {
             // Only the chart is incomplete.
@@ -84,26 +95,35 @@ final class LogMaintenance {
         var failureDelay = new RetryDelay(options, 2, 600);
         while (!state.closing) {
             if (!state.await(options.sealInterval(), this::isDue)) {
+                listMore();
                 continue;
             }
             if (backedUp.getAndSet(false)) {
                 flush();
+                retentionDue = Countdown.of(Duration.ZERO);
             }
             String timeline = summary.timeline();
             if (!timeline.equals(listedTimeline)) {
                 listedTimeline = timeline;
                 baseDelay.reset();
                 baseDue = Countdown.of(Duration.ZERO);
+                retentionDue = baseDue;
             }
             try {
-                retentionDue = Countdown.of(options.retentionInterval());
-                retain(config.window());
-                state.clear(Part.RETENTION);
+                checkDue = Countdown.of(options.checkInterval());
+                if (retentionDue.isOver() || needsBase()) {
+                    retentionDue = Countdown.of(options.retentionInterval());
+                    shorteningDue = Countdown.of(Duration.ZERO);
+                    retain(config.window());
+                    state.clear(Part.RETENTION);
+                    failureDelay.reset();
+                } else {
+                    check(false);
+                }
             } catch (IOException | RuntimeException e) {
                 state.report(Part.RETENTION, "the change log cannot be listed or pruned: " + e.getMessage());
                 retentionDue = Countdown.of(failureDelay.next());
             }
-            shorteningDue = Countdown.of(Duration.ZERO);
             if (needsBase() && timeline.equals(summary.timeline()) && !backedUp.get()) {
                 baseDue = Countdown.of(baseDelay.next());
                 try {
@@ -117,12 +137,23 @@ final class LogMaintenance {
         }
     }
 
+    private synchronized void listMore() {
+        try {
+            if (loaded && !state.fenced && !state.isFailing(Part.RETENTION) && survey.isIncomplete()) {
+                survey.listMore();
+            }
+        } catch (IOException | RuntimeException _) {
+            // The next check reports a store that cannot be listed.
+        }
+    }
+
     private boolean isDue() {
         return loaded
                 && !state.fenced
                 && (backedUp.get()
                         || retentionDue.isOver()
-                        || !summary.timeline().equals(listedTimeline)
+ || checkDue.isOver()
+ || !summary.timeline().equals(listedTimeline)
                         || needsBase());
     }
 
@@ -149,23 +180,35 @@ final class LogMaintenance {
         state.flushUntil = Instant.MIN;
     }
 
-    /** Applies a window, and returns whether it deleted segments. */
-    private synchronized boolean retain(Duration window) throws IOException {
-        LogIndex index = summary.list(config.log());
+    /** Returns what the store holds, unless another recorder has taken over. */
+    private synchronized Optional<LogIndex> check(boolean afresh) throws IOException {
+        LogIndex index = survey.check(afresh);
         // Two recorders that each started a timeline never write the same segment. The older timeline yields.
         if (state.watching
                 && !index.runs().isEmpty()
                 && index.runs().getLast().last().id().timeline().compareTo(state.timeline) > 0) {
             state.fenced = true;
+            return Optional.empty();
+        }
+        return Optional.of(index);
+    }
+
+    /** Applies a window, and returns whether it deleted segments. */
+    private synchronized boolean retain(Duration window) throws IOException {
+        Optional<LogIndex> index = check(true);
+        if (index.isEmpty()) {
             return false;
         }
-        LogRetention plan = LogRetention.plan(index, options.clock().instant(), window);
-        plan.apply(config.log());
-        if (plan.expired().isEmpty()) {
-            return false;
-        }
-        summary.list(config.log());
-        return true;
+        LogRetention.Outcome outcome = LogRetention.plan(
+                        index.get(), options.clock().instant(), window, config.ownedSince())
+                .applyAsAllowed(config.log());
+        // A lock that outlasts the window denies a deletion in every pass. That is no fault, and is said once.
+        outcome.denied()
+                .filter(_ -> !isKeptByStore)
+                .ifPresent(denied -> state.event("old changes stay: " + denied.getMessage()));
+        isKeptByStore = outcome.denied().isPresent();
+        survey.deleted(index.get(), outcome.deleted());
+        return outcome.segments() > 0;
     }
 
     /** Shortens the window until a segment fits beside the reserved space, or fails. Only the uploader calls it. */

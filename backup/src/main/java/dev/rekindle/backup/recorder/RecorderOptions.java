@@ -12,6 +12,7 @@ import java.time.InstantSource;
  * @param idleInterval how often a segment without changes is stored
  * @param checkpointInterval how often to check for a compaction, and how long it gets to finish
  * @param retentionInterval how often retention runs between full backups
+ * @param checkInterval how often to check that the store still has what was stored
  * @param retryInterval the first delay after a failure; all back-offs are multiples of it
  * @param callTimeout how long a connected member may take to answer before the next one is tried
  * @param maxCatchUp the most revisions to fetch after a pause; etcd blocks writes while it reads them
@@ -24,6 +25,7 @@ public record RecorderOptions(
         Duration idleInterval,
         Duration checkpointInterval,
         Duration retentionInterval,
+        Duration checkInterval,
         Duration retryInterval,
         Duration callTimeout,
         long maxCatchUp,
@@ -37,6 +39,7 @@ public record RecorderOptions(
             Duration.ofMinutes(5),
             Duration.ofMinutes(1),
             Duration.ofHours(1),
+            Duration.ofMinutes(2),
             Duration.ofSeconds(1),
             Duration.ofSeconds(4),
             30_000,

@@ -107,6 +107,10 @@ final class RecordedEtcd implements ContinuousBackup.Listener, AutoCloseable {
         awaitStored();
     }
 
+    Path path(ObjectKey key) throws IOException {
+        return files.path(key);
+    }
+
     ChangeLog log() {
         return new ChangeLog(files, ObjectPrefix.ROOT, Optional.empty(), keys);
     }

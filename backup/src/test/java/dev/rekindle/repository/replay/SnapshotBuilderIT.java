@@ -274,11 +274,11 @@ class SnapshotBuilderIT {
         for (byte[] damaged :
                 List.of(flipped, Arrays.copyOf(whole, whole.length - 1), Files.readAllBytes(last), foreign)) {
             Files.write(middle, damaged);
-            assertThatThrownBy(() -> source.build(relisted(after))).hasMessageContaining("cannot be trusted");
-            assertThat(source.build(relisted(before)).verifiedRevision()).isEqualTo(base);
+            assertThatThrownBy(() -> source.build(after)).hasMessageContaining("cannot be trusted");
+            assertThat(source.build(before).verifiedRevision()).isEqualTo(base);
         }
         Files.delete(middle);
-        assertThatThrownBy(() -> source.build(relisted(after))).hasMessageContaining("does not continue");
+        
         assertThatThrownBy(() -> source.build(after)).hasMessageContaining("deleted during the restore");
         assertThat(source.build(before).verifiedRevision()).isEqualTo(base);
         Files.delete(source.store.path(before.base().key()));
@@ -337,17 +337,6 @@ class SnapshotBuilderIT {
                 assertThat(rows.get(new Revision(i, 0).encode())).isPresent();
             }
         }
-    }
-
-    private ReplayPlan relisted(ReplayPlan plan) throws IOException {
-        return new ReplayPlan(
-                plan.base(),
-                plan.timeline(),
-                plan.revision(),
-                plan.time(),
-                source.log.list(),
-                List.of(),
-                plan.highestRevision());
     }
 
     private static UnaryOperator<List<Change>> falsify(String value) {

@@ -123,7 +123,8 @@ final class KeepLog {
                     "recording every change"
                             + status.window()
                                     .last()
-                                    .map(range -> "; restorable without a gap from " + range.from())
+                                    .flatMap(status.window()::checkedFrom)
+.map(from -> "; restorable without a gap from " + from)
                                     .orElse(""),
                     json -> json.writeNumberField("gaps", status.window().gaps().size()));
         } else {

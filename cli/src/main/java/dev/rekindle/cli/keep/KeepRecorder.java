@@ -90,6 +90,7 @@ final class KeepRecorder implements ContinuousBackup.Listener, AutoCloseable {
             var changes = new ChangeLog(store, ObjectPrefix.ROOT, task.verifier(), List.of());
             LogRetention.plan(LogIndex.read(changes), clock.instant(), window.get())
                     .applyAsAllowed(changes)
+                    .denied()
                     .ifPresent(denied -> event("old changes stay: " + denied.getMessage()));
             agent.continuous(
                     Optional.of(LogIndex.read(changes).window())

@@ -86,7 +86,7 @@ final class MetricsFile {
                         text,
                         LOG_PREFIX + "first_restorable_timestamp_seconds",
                         "The earliest time that can be restored.",
-                        seconds(window.ranges().getFirst().from()));
+                        seconds(window.firstChecked().orElse(last.to())));
                 add(
                         text,
                         LOG_PREFIX + "last_restorable_timestamp_seconds",

@@ -70,7 +70,7 @@ final class LogCommand implements Subcommand {
         }
         try (var source = new Source(place.place().asDirectory(), console)) {
             LogIndex index = source.repository().index(onlyLog(source));
-            if (index.segments().isEmpty()) {
+            if (index.layout().last().isEmpty()) {
                 throw ErrorReport.of(
                                 ExitCode.ENVIRONMENT,
                                 "SourceNotFound",
@@ -80,13 +80,14 @@ final class LogCommand implements Subcommand {
             }
             if (index.runs().isEmpty()) {
                 // No segment can be trusted, and this says why.
-                StoredSegment _ = index.log().header(index.segments().getFirst());
+                StoredSegment _ = index.log().header(index.layout().spans().getFirst().first());
             }
+            ChangeHistory history = new ChangeHistory(index, from, to).listed();
             index.window().gaps().stream()
                     .filter(gap -> !gap.to().isBefore(from) && !gap.from().isAfter(to))
                     .forEach(gap ->
                             console.note("warning: gap from " + gap.from() + " to " + gap.to() + ": " + gap.cause()));
-            console.result(new Changes(new ChangeHistory(index, from, to), prefix));
+            console.result(new Changes(history, prefix));
         }
     }
 

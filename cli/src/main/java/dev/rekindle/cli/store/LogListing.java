@@ -15,6 +15,7 @@ import dev.rekindle.repository.manifest.ManifestJson;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.time.Instant;
 
 /**
  * What {@code list} says about one change log.
@@ -35,12 +36,22 @@ record LogListing(ChangeLog log, RestoreWindow window, Optional<String> failure)
         out.line("");
         out.line("change log of " + log.location() + ": "
                 + failure.map(why -> "NOT CHECKED: " + why)
-                        .orElse(window.segments() + " segments, " + ByteSize.of(window.bytes())));
+                        .orElse((window.uncheckedBefore().isPresent() ? "about " : "") + window.segments() + " segments, " + ByteSize.of(window.bytes())));
         // A line starts with its times, so text order is time order.
         var lines = new TreeSet<String>();
-        window.ranges()
-                .forEach(range -> lines.add(range.from() + " to " + range.to() + "  restorable: revisions "
-                        + range.firstRevision() + " to " + range.lastRevision() + ", timeline " + range.timeline()));
+        for (RestoreWindow.Range range : window.ranges()) {
+            String revisions = "revisions " + range.firstRevision() + " to " + range.lastRevision() + ", timeline "
+                    + range.timeline();
+            Optional<Instant> checked = window.checkedFrom(range);
+            if (checked.equals(Optional.of(range.from()))) {
+                lines.add(range.from() + " to " + range.to() + "  restorable: " + revisions);
+            } else {
+                lines.add(range.from() + " to " + checked.orElse(range.to()) + "  recorded: " + revisions
+                        + "; rekindle verify checks these times for holes");
+                checked.ifPresent(from -> lines.add(from + " to " + range.to() + "  restorable: up to revision "
+                        + range.lastRevision() + ", timeline " + range.timeline()));
+            }
+        }
         window.gaps().forEach(gap -> lines.add(gap.from() + " to " + gap.to() + "  GAP: " + gap.cause()));
         for (String line : lines) {
             out.line("  " + Printable.sanitize(line));

@@ -7,7 +7,6 @@ import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.repository.catalogue.Catalogue;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.log.ChangeLog;
-import dev.rekindle.repository.log.ListedSegment;
 import dev.rekindle.repository.log.LogIndex;
 import dev.rekindle.repository.log.LogRetention;
 import dev.rekindle.repository.select.Repository;
@@ -20,15 +19,15 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
+import dev.rekindle.repository.log.LogLayout;
 
 /**
  * The result of shortening the change logs of a store.
  *
  * @param entries the backups, marked as the shortened logs need them
  */
-record LogPrune(List<CatalogueEntry> entries, List<ListedSegment> expired) {
+record LogPrune(List<CatalogueEntry> entries, long segments, long bytes) {
     /** A running recorder stores a segment at least twice in this time. */
     private static final Duration MIN_QUIET =
             RecorderOptions.DEFAULTS.idleInterval().multipliedBy(2);
@@ -44,33 +43,33 @@ record LogPrune(List<CatalogueEntry> entries, List<ListedSegment> expired) {
                     .asException();
         }
         var log = new ChangeLog(store, ObjectPrefix.ROOT);
-        var plan = new LogRetention(Set.of(), log.list());
+        LogLayout layout = LogLayout.outline(log).listAll();
+        var plan = LogRetention.ofAll(layout);
         Instant limit =
                 Instant.now().minus(Collections.max(List.of(minAge, MIN_QUIET))).minus(skew.abs());
-        if (plan.expired().stream()
-                .anyMatch(segment -> segment.object().lastModified().isAfter(limit))) {
-            throw ErrorReport.usage(
+        if (layout.modified().isAfter(limit)) {
+throw ErrorReport.usage(
                             "the change log of " + log.location() + " has grown since "
                                     + limit.truncatedTo(ChronoUnit.SECONDS),
                             "stop its recorder, and wait for --min-age, but at least " + MIN_QUIET.toMinutes()
                                     + " minutes")
                     .asException();
         }
-        if (!dryRun) {
-            plan.apply(log);
-        }
+        LogRetention.Outcome outcome = dryRun ? plan.preview(log) : plan.apply(log);
         return new LogPrune(
                 catalogue.entries().stream()
                         .map(entry -> entry.directory().isEmpty() ? marked(entry, plan) : entry)
                         .toList(),
-                plan.expired());
+ outcome.segments(),
+ outcome.bytes());
     }
 
     /** Shortens each log, unless this is a dry run or its backups are in doubt. */
     static LogPrune run(Repository repository, Duration window, boolean dryRun, Console console) throws IOException {
         Catalogue catalogue = repository.catalogue();
         var entries = new ArrayList<>(catalogue.entries());
-        var expired = new ArrayList<ListedSegment>();
+        long segments = 0;
+        long bytes = 0;
         for (ObjectPrefix directory : catalogue.logs()) {
             ChangeLog log = repository.log(directory);
             Predicate<CatalogueEntry> isBeside =
@@ -86,14 +85,14 @@ record LogPrune(List<CatalogueEntry> entries, List<ListedSegment> expired) {
                         + " is kept whole, because its newest backup is not verified or one could not be checked");
                 continue;
             }
-            LogRetention plan = LogRetention.plan(LogIndex.of(log, own), Instant.now(), window);
-            if (!dryRun) {
-                plan.apply(log);
-            }
-            expired.addAll(plan.expired());
+            LogRetention plan =
+                    LogRetention.plan(new LogIndex(LogLayout.outline(log).listAll(), own), Instant.now(), window);
+            LogRetention.Outcome outcome = dryRun ? plan.preview(log) : plan.apply(log);
+            segments += outcome.segments();
+            bytes += outcome.bytes();
             entries.replaceAll(entry -> isBeside.test(entry) ? marked(entry, plan) : entry);
         }
-        return new LogPrune(entries, expired);
+        return new LogPrune(entries, segments, bytes);
     }
 
     private static CatalogueEntry marked(CatalogueEntry entry, LogRetention plan) {
@@ -108,7 +107,4 @@ record LogPrune(List<CatalogueEntry> entries, List<ListedSegment> expired) {
                 plan.bases().contains(entry.key()));
     }
 
-    long bytes() {
-        return expired.stream().mapToLong(segment -> segment.object().size()).sum();
     }
-}

@@ -13,6 +13,7 @@ import dev.rekindle.repository.log.RestoreWindow;
 import dev.rekindle.repository.log.SegmentRun;
 import java.io.IOException;
 import java.util.List;
+import dev.rekindle.repository.log.LogLayout;
 
 /** Verifies a change log. A gap in the recording is reported, but is not damage unless nothing can be restored. */
 final class LogVerdict {
@@ -22,7 +23,7 @@ final class LogVerdict {
     static BackupVerdict of(ChangeLog log, Catalogue catalogue, boolean deep) throws IOException {
         String key = BackupKeys.logOf(log.directory()).value();
         try {
-            LogIndex index = LogIndex.of(log, catalogue.entries());
+            var index = new LogIndex(LogLayout.outline(log).listAll(), catalogue.entries());
             RestoreWindow window = index.window();
             String detail = window.segments() + " segments, "
                     + window.last()
@@ -66,8 +67,7 @@ final class LogVerdict {
 
     private static boolean looksComplete(LogIndex index) throws IOException {
         List<SegmentRun> runs = index.runs();
-        return runs.stream().mapToInt(run -> run.segments().size()).sum()
-                        == index.segments().size()
-                && runs.stream().skip(1).allMatch(run -> run.first().id().sequence() == 1);
+        return runs.stream().map(SegmentRun::segments).toList().equals(index.layout().spans())
+&& runs.stream().skip(1).allMatch(run -> run.first().id().sequence() == 1);
     }
 }

@@ -53,7 +53,7 @@ record PruneOutput(
         out.line(summary());
         if (logs.isPresent()) {
             out.line((report.isEmpty() ? "dry run: would remove " : "removed ")
-                    + logs.get().expired().size() + " segments of change logs, "
+                    + logs.get().segments() + " segments of change logs, "
                     + ByteSize.of(logs.get().bytes()));
         }
         if (swept > 0) {
@@ -114,7 +114,7 @@ record PruneOutput(
         }
         json.writeEndArray();
         if (logs.isPresent()) {
-            json.writeNumberField("logSegments", logs.get().expired().size());
+            json.writeNumberField("logSegments", logs.get().segments());
             json.writeNumberField("logBytes", logs.get().bytes());
         }
         json.writeNumberField("sweptUploads", swept);

@@ -38,7 +38,7 @@ public final class ContinuousReports {
                 status.problem().map(StatusText::truncate).orElse(null),
                 seconds(observed),
                 window,
-                stored.ranges().stream().findFirst().map(Range::from).orElse(null),
+                stored.firstChecked().or(() -> stored.last().map(Range::to)).orElse(null),
                 stored.last().map(Range::to).orElse(null),
                 stored.last().map(Range::lastRevision).orElse(null),
                 status.checkpointRevision().stream().boxed().findFirst().orElse(null),

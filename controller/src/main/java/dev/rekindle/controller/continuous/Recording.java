@@ -209,7 +209,8 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
                         () -> services.connect(directory.namespace(), setup.source()),
                         setup.window(),
                         setup.reservedBytes(),
-                        RecorderOptions.DEFAULTS);
+                        RecorderOptions.DEFAULTS,
+ store.ownedSince(directory.namespace()));
                 if (!services.claimed().add(directory)) {
                     throw new ProblemException(Reason.PENDING, "another schedule is storing its last changes");
                 }

@@ -59,6 +59,10 @@ final class SharedStores {
             this.open = open;
         }
 
+        Instant ownedSince(String namespace) {
+            return destinations.ownedSince(open, namespace);
+        }
+
         @Override
         public void close() {
             synchronized (SharedStores.this) {

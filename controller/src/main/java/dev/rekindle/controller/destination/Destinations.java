@@ -27,6 +27,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import java.time.Instant;
+import dev.rekindle.api.destination.InheritedBackups;
 
 /**
  * Opens destinations for the namespaces that may use them. It reads from the API server, not from a cache. Thread-safe.
@@ -168,6 +170,15 @@ public final class Destinations {
     /** Returns whether the namespace may use the destination. */
     public boolean permits(EtcdBackupDestination destination, String namespace) {
         return permitting(List.of(destination), namespace).findAny().isPresent();
+    }
+
+    /** Returns since when the objects in a namespace's directories are its own to delete. */
+    public Instant ownedSince(OpenDestination destination, String namespace) {
+        return destination.exposure().spec().inheritedBackups() == InheritedBackups.REFUSED
+                ? Optional.ofNullable(client.namespaces().withName(namespace).get())
+                        .map(found -> Instant.parse(found.getMetadata().getCreationTimestamp()))
+                        .orElse(Instant.MAX)
+                : Instant.MIN;
     }
 
     /** Returns the destinations that the namespace may use. */

@@ -8,14 +8,12 @@ import dev.rekindle.controller.status.Problems;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.repository.log.ChangeLog;
-import dev.rekindle.repository.log.ListedSegment;
 import dev.rekindle.repository.log.LogCopy;
 import dev.rekindle.repository.mirror.Mirror;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,10 +68,8 @@ final class SegmentCopier implements AutoCloseable {
                     && local.find(copied.last().get().next()).isPresent()) {
                 copy();
             } else if (System.nanoTime() - listNanos >= 0) {
-                List<ListedSegment> listed = local.list();
-                if (!listed.isEmpty()
-                        && !copied.last().equals(Optional.of(listed.getLast().id()))) {
-                    copied = LogCopy.Result.NONE;
+                if (local.continuesAfter(copied.last())) {
+copied = LogCopy.Result.NONE;
                     copy();
                 }
                 listNanos = System.nanoTime() + QUIET_INTERVAL.toNanos();

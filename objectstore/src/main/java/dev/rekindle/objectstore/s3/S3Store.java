@@ -144,7 +144,7 @@ public final class S3Store implements ObjectStore {
 
     @Override
     public void delete(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
-        new VersionDeleter(calls, requests).deleteVersion(key, heads.require(key, version));
+        new VersionDeleter(calls, requests).deleteUnlessLocked(key, heads.require(key, version), clock.instant());
     }
 
     /** {@inheritDoc} It expires with temporary credentials, and after seven days at the latest. */

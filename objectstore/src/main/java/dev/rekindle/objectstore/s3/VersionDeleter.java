@@ -8,6 +8,7 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 import software.amazon.awssdk.services.s3.model.DeleteObjectResponse;
+import java.time.Instant;
 
 /**
  * Deletes exactly the version that a HEAD returned, without creating a delete marker. Ignores interrupts so that the
@@ -28,6 +29,21 @@ final class VersionDeleter {
         this.requests = requests;
     }
 
+    /** Sends no request that a lock must deny, since each would be an alarm in the bucket's audit log. */
+    void deleteUnlessLocked(ObjectKey key, HeadResult seen, Instant now) throws ObjectStoreException {
+        if (seen.lockedUntil().filter(now::isBefore).isPresent()) {
+            throw locked(key, seen.lockedUntil().get(), "");
+        }
+        deleteVersion(key, seen);
+    }
+
+    private ObjectStoreException locked(ObjectKey key, Instant until, String answer) {
+        return new ObjectStoreException(
+                Kind.DENIED,
+                calls.locationOf(key) + " is locked against deletion until " + until + answer
+                        + "; it can be deleted after that");
+    }
+
     void deleteVersion(ObjectKey key, HeadResult seen) throws ObjectStoreException {
         try {
             delete(key, seen.version());
@@ -39,12 +55,8 @@ final class VersionDeleter {
             }
             ObjectStoreException explained = calls.errors().explain("delete", calls.locationOf(key), e);
             throw seen.lockedUntil()
-                    .map(until -> new ObjectStoreException(
-                            Kind.DENIED,
-                            calls.locationOf(key) + " is locked against deletion until " + until + " ("
-                                    + S3Errors.code(e) + ", status " + e.statusCode()
-                                    + "); it can be deleted after that"))
-                    .orElse(explained);
+                    .map(until -> locked(key, until, " (" + S3Errors.code(e) + ", status " + e.statusCode() + ")"))
+.orElse(explained);
         } catch (SdkException e) {
             throw calls.errors().explain("delete", calls.locationOf(key), e);
         }

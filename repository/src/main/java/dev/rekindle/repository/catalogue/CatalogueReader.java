@@ -25,6 +25,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
 
 /** Builds a {@link Catalogue} by listing a prefix and reading every manifest. */
 public final class CatalogueReader {
@@ -33,6 +35,8 @@ public final class CatalogueReader {
     private final ObjectStore store;
     private final ManifestReader manifests;
     private final Optional<ManifestVerifier> verifier;
+
+    private volatile Map<List<Object>, Reading> remembered = Map.of();
 
     /** Creates a reader that checks signatures if a verifier is given. */
     public CatalogueReader(ObjectStore store, Optional<ManifestVerifier> verifier) {
@@ -47,6 +51,12 @@ public final class CatalogueReader {
      * entry.
      */
     public Catalogue read(ObjectPrefix prefix) throws IOException {
+        remembered = Map.of();
+        return readChanges(prefix);
+    }
+
+    /** Like {@link #read}, but does not read the manifests again whose versions the last call has seen. */
+    public Catalogue readChanges(ObjectPrefix prefix) throws IOException {
         List<String> unnameable = new ArrayList<>();
         Set<String> links = new TreeSet<>();
         NavigableMap<ObjectKey, StoredObject> objects = new TreeMap<>();
@@ -72,8 +82,15 @@ public final class CatalogueReader {
             Listing.all(store, BackupKeys.pinsOf(directory)).forEach(pin -> pins.add(pin.key()));
         }
         Map<ObjectKey, StoredObject> signatures = signatures(objects);
-        List<CatalogueEntry> entries =
-                new ManifestMatcher(objects, signatures, readings(objects, signatures)).entries();
+        Map<ObjectKey, Reading> readings = readings(objects, signatures);
+        remembered = readings.entrySet().stream()
+                .filter(each -> each.getValue() instanceof Reading.Parsed)
+                .collect(Collectors.toMap(
+                        each -> List.of(
+                                Objects.requireNonNull(objects.get(each.getKey())),
+                                Optional.ofNullable(signatures.get(each.getKey()))),
+                        Map.Entry::getValue));
+        List<CatalogueEntry> entries = new ManifestMatcher(objects, signatures, readings).entries();
         return new Catalogue(
                 store.location(),
                 prefix,
@@ -152,7 +169,12 @@ public final class CatalogueReader {
             for (StoredObject object : objects.values()) {
                 if (BackupKeys.isManifest(object.key())) {
                     Optional<StoredObject> signature = Optional.ofNullable(signatures.get(object.key()));
-                    futures.put(object.key(), threads.submit(() -> manifests.readEvenIfDenied(object, signature)));
+                    Reading known = remembered.get(List.of(object, signature));
+                    futures.put(
+                            object.key(),
+                            known != null
+                                    ? CompletableFuture.completedFuture(known)
+                                    : threads.submit(() -> manifests.readEvenIfDenied(object, signature)));
                 }
             }
             try {

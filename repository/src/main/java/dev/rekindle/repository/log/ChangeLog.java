@@ -20,6 +20,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.util.List;
 import java.util.Optional;
+import java.util.Comparator;
+import dev.rekindle.objectstore.ObjectPage;
+import dev.rekindle.objectstore.PageToken;
+import java.util.function.Consumer;
 
 /**
  * Reads and writes the segments beside one etcd's backups. Thread-safe; the caller closes the store.
@@ -46,9 +50,23 @@ public record ChangeLog(
         return store.location() + directory;
     }
 
-    /** Lists all segments in order, which takes a request for every thousand. */
+    /** Lists all segments of a short log in order. A long one takes a {@link LogLayout}. */
     public List<ListedSegment> list() throws ObjectStoreException {
         return segments(Listing.all(store, BackupKeys.logOf(directory)));
+    }
+
+    /** Lists the folder of a segment. */
+    List<ListedSegment> listFolder(SegmentId id) throws ObjectStoreException {
+        return segments(
+                Listing.all(store, new ObjectPrefix(BackupKeys.logOf(directory).value() + id.folderPath() + "/")));
+    }
+
+    /** Returns whether one request shows a segment after this one, or any at all. */
+    public boolean continuesAfter(Optional<SegmentId> id) throws ObjectStoreException {
+        ObjectPrefix log = BackupKeys.logOf(directory);
+        ObjectPage page = id.isPresent() ? store.list(log, PageToken.after(key(id.get()))) : store.list(log);
+        return segments(page.objects()).stream()
+                .anyMatch(each -> id.isEmpty() || each.id().compareTo(id.get()) > 0);
     }
 
     List<ListedSegment> segments(List<StoredObject> objects) {
@@ -59,6 +77,7 @@ public record ChangeLog(
                         object.key().value().substring(log.value().length()))
                         .map(id -> new ListedSegment(id, object))
                         .stream())
+                .sorted(Comparator.comparing(ListedSegment::id))
                 .toList();
     }
 
@@ -67,20 +86,69 @@ public record ChangeLog(
         return store.head(key(id)).map(object -> new ListedSegment(id, object));
     }
 
+    /** Looks a segment up, and reads and checks only its header. */
+    public StoredSegment header(SegmentId id) throws IOException {
+        try {
+            return header(find(id).orElseThrow(() -> missing(id)));
+        } catch (ObjectStoreException e) {
+            if (e.kind() != ObjectStoreException.Kind.NOT_FOUND) {
+                throw e;
+            }
+            throw LogException.damaged(id, "it does not exist");
+        }
+    }
+
+    private ObjectStoreException missing(SegmentId id) {
+        return new ObjectStoreException(ObjectStoreException.Kind.NOT_FOUND, "no object at " + store.location() + key(id));
+    }
+
     /** Reads and checks only the header of a segment. */
     public StoredSegment header(ListedSegment segment) throws IOException {
         ByteString start = fetch(segment, HEADER_BYTES);
-        return parse(segment, SegmentFile.hasHeader(start) ? start : fetch(segment, SegmentFile.MAX_BYTES))
-                .stored();
+        return parse(segment, SegmentFile.hasHeader(start) ? start : fetch(segment, SegmentFile.MAX_HEADER_BYTES)).stored();
     }
 
     /** Reads consecutive segments of one timeline, and checks their chain. The caller closes the result. */
     public SegmentReader read(List<ListedSegment> segments) {
-        return new SegmentReader(this, segments);
+        return new SegmentReader(this, segments.size(), position -> segments.get((int) position));
+    }
+
+    /** Reads a span of any length, and lists it on the way. The caller closes the result. */
+    public SegmentReader read(SegmentSpan span) {
+        var walk = new SpanWalk(this, span);
+        return new SegmentReader(
+                this,
+                span.count(),
+                position -> walk.find(position).orElseThrow(() -> missing(span.get(position))));
+    }
+
+    /** Passes on the headers of a span, in order. */
+    public void forEachHeader(SegmentSpan span, Consumer<SegmentHeader> headers) throws IOException {
+        var walk = new SpanWalk(this, span);
+        for (long position = 0; position < span.count(); position++) {
+            Optional<ListedSegment> found = walk.find(position);
+            if (found.isPresent()) {
+                headers.accept(header(found.get()).header());
+            }
+        }
+    }
+
+    /** Adds up the sizes in a span. */
+    public long bytes(SegmentSpan span) throws ObjectStoreException {
+        var walk = new SpanWalk(this, span);
+        long bytes = 0;
+        for (long position = 0; position < span.count(); position++) {
+            bytes += walk.find(position).map(each -> each.object().size()).orElse(0L);
+        }
+        return bytes;
     }
 
     /** Reads and checks a segment without decoding it. */
     SegmentFile file(ListedSegment segment) throws IOException {
+        if (segment.object().size() > SegmentFile.MAX_HEADER_BYTES) {
+            // Only a header that is valid, and signed as required, is worth this much memory.
+            StoredSegment _ = header(segment);
+        }
         SegmentFile file = parse(segment, fetch(segment, SegmentFile.MAX_BYTES));
         file.verifyBody();
         return file;
@@ -98,7 +166,9 @@ public record ChangeLog(
             boolean mayExist = e.kind() == ObjectStoreException.Kind.ALREADY_EXISTS
                     || e.kind() == ObjectStoreException.Kind.OUTCOME_UNKNOWN;
             Optional<ListedSegment> found = mayExist ? find(id) : Optional.empty();
-            if (found.isEmpty() || !fetch(found.get(), SegmentFile.MAX_BYTES).equals(file.bytes())) {
+            if (found.isEmpty()
+                    || found.get().object().size() != file.bytes().size()
+                    || !fetch(found.get(), SegmentFile.MAX_BYTES).equals(file.bytes())) {
                 throw e;
             }
         }

@@ -16,10 +16,10 @@ public record LogCheck(long segments, long bytes, long notDecoded, List<String> 
 
     /** Checks a log. Throws if the store or a key fails, since that says nothing about the log. */
     public static LogCheck of(ChangeLog log) throws IOException {
-        List<ListedSegment> listed = log.list();
-        var problems = new ArrayList<>(holes(listed).values());
+        LogLayout layout = LogLayout.outline(log).listAll();
+        var problems = new ArrayList<>(holes(layout.spans()).values());
         long notDecoded = 0;
-        for (List<ListedSegment> run : SegmentRun.split(listed)) {
+        for (SegmentSpan run : layout.spans()) {
             try (SegmentReader reader = log.read(run)) {
                 while (reader.hasNext()) {
                     try {
@@ -38,19 +38,16 @@ public record LogCheck(long segments, long bytes, long notDecoded, List<String> 
                 }
             }
         }
-        return new LogCheck(
-                listed.size(),
-                listed.stream().mapToLong(segment -> segment.object().size()).sum(),
-                notDecoded,
+        return new LogCheck(SegmentSpan.count(layout.spans()), layout.bytes(), notDecoded,
                 List.copyOf(problems));
     }
 
     /** Describes each hole, by the segment after it. Retention shortens only the start of a log. */
-    static NavigableMap<SegmentId, String> holes(List<ListedSegment> listed) {
+    static NavigableMap<SegmentId, String> holes(List<SegmentSpan> spans) {
         var holes = new TreeMap<SegmentId, String>();
-        SegmentRun.split(listed).stream()
+        spans.stream()
                 .skip(1)
-                .map(run -> run.getFirst().id())
+                .map(SegmentSpan::first)
                 .filter(first -> first.sequence() > 1)
                 .forEach(first -> holes.put(first, "segments before " + first.path() + " are missing"));
         return holes;

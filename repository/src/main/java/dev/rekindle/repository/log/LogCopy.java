@@ -9,8 +9,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.TreeSet;
+import java.util.HashMap;
+import java.util.stream.Stream;
+import dev.rekindle.repository.BackupKeys;
 
 /**
  * Copies the segments that another log lacks, oldest first, and checks each. Programs use it through a mirror.
@@ -27,6 +30,9 @@ public record LogCopy(
         Predicate<SegmentFile> isOwn,
         Optional<ObjectEncoding> encoding,
         boolean onlyEncrypted) {
+
+    /** A source can have a month of segments that cannot be copied. */
+    public static final int MAX_PROBLEMS = 1000;
 
     /** Why the copy has a gap at a segment. */
     public record Problem(Kind kind, SegmentId segment, String message) {
@@ -48,7 +54,7 @@ public record LogCopy(
      * What a call copied.
      *
      * @param last the source's newest segment that has been handled
-     * @param problems those since the last listing
+     * @param problems those since the last listing; at most the last {@link #MAX_PROBLEMS}
      */
     public record Result(long segments, long bytes, Optional<SegmentId> last, List<Problem> problems) {
         public static final Result NONE = new Result(0, 0, Optional.empty(), List.of());
@@ -56,37 +62,55 @@ public record LogCopy(
 
     /** Copies the difference between two listings, except what the target's retention has deleted. */
     public Result all(LogIndex from, LogIndex held) throws IOException {
-        var present = new TreeMap<SegmentId, ListedSegment>();
-        held.segments().forEach(each -> present.put(each.id(), each));
-        if (from.segments().isEmpty()) {
+        List<SegmentSpan> offered = from.layout().spans();
+        List<SegmentSpan> present = held.layout().spans();
+        if (offered.isEmpty()) {
             return Result.NONE;
         }
-        SegmentId first = from.segments().getFirst().id();
-        SegmentId start = present.isEmpty() || present.firstKey().compareTo(first) <= 0
+        SegmentId first = offered.getFirst().first();
+        SegmentId start = present.isEmpty() || present.getFirst().first().compareTo(first) <= 0
                 ? first
                 : from.aroundDamage(() -> firstNeeded(from, held));
-        var problems = new ArrayList<Problem>();
-        var lacking = new ArrayList<ListedSegment>();
-        for (ListedSegment segment : from.segments()) {
-            ListedSegment copy = present.get(segment.id());
-            if (copy == null) {
-                // Encryption never gives the same bytes again, so the following copy would not continue a new one.
-                boolean fits =
-                        encoding.isEmpty() || !present.containsKey(segment.id().next());
-                if (fits && segment.id().compareTo(start) >= 0) {
-                    lacking.add(segment);
-                    present.put(segment.id(), segment);
+        var cut = new TreeSet<>(held.layout().damaged().keySet());
+        var lacking = new ArrayList<SegmentSpan>();
+        for (SegmentId folder : from.layout().differences(held.layout(), encoding.isEmpty())) {
+            if (folder.compareTo(start.folder()) < 0) {
+                continue;
+            }
+            var copies = new HashMap<SegmentId, ListedSegment>();
+            target.listFolder(folder).forEach(each -> copies.put(each.id(), each));
+            for (ListedSegment segment : source.listFolder(folder)) {
+                SegmentId id = segment.id();
+                ListedSegment copy = copies.get(id);
+                if (copy == null) {
+                    // Encryption never gives the same bytes again, so the following copy would not continue a new one.
+                    boolean fits = encoding.isEmpty() || !held.layout().contains(id.next());
+                    if (fits && id.compareTo(start) >= 0 && from.layout().contains(id)) {
+                        SegmentSpan.append(lacking, new SegmentSpan(id, 1));
+                    }
+                } else if (encoding.isEmpty()
+                        && copy.object().size() < segment.object().size()
+                        && !isWhole(copy)) {
+                    cut.add(id);
                 }
-            } else if (encoding.isEmpty()
-                    && copy.object().size() < segment.object().size()) {
-                checkCut(copy).ifPresent(problems::add);
             }
         }
-        LogCheck.holes(List.copyOf(present.values()))
+        var problems = new ArrayList<Problem>();
+        cut.forEach(id -> problems.add(new Problem(
+                Problem.Kind.DAMAGED,
+                id,
+                target.store().location() + BackupKeys.logOf(target.directory()) + id.path()
+                        + " is incomplete; delete it, and copy again")));
+        LogCheck.holes(SegmentSpan.join(
+                        Stream.concat(present.stream(), lacking.stream()).toList()))
                 .tailMap(start, false)
                 .forEach((next, hole) -> problems.add(
                         new Problem(Problem.Kind.MISSING, new SegmentId(next.timeline(), next.sequence() - 1), hole)));
-        return copy(lacking, from.segments().getLast().id(), problems);
+        var sizes = new LongSummaryStatistics();
+        for (SegmentSpan span : lacking) {
+            copy(span, source.read(span), sizes, problems);
+        }
+        return new Result(sizes.getCount(), sizes.getSum(), from.layout().last(), List.copyOf(problems));
     }
 
     /** Retention pins a base and keeps the segments after it. If those are gone, something else has lost them. */
@@ -96,31 +120,23 @@ public record LogCopy(
             stranded.removeIf(backup -> !backup.logBase());
         }
         held.restorable().forEach(part -> stranded.removeAll(part.bases()));
-        var needed = new ArrayList<>(List.of(held.segments().getFirst().id()));
+        var needed = new ArrayList<>(List.of(held.layout().spans().getFirst().first()));
         for (CatalogueEntry base : stranded) {
             for (SegmentRun run : from.runs()) {
-                if (run.spans(LogIndex.manifest(base))) {
-                    run
-                            .from(header -> header.lastRevision() > LogIndex.revision(base)
-                                    || !header.end().isBefore(base.time()))
-                            .stream()
-                            .limit(1)
-                            .forEach(segment -> needed.add(segment.id()));
+                if (run.spans(LogIndex.manifest(base)) && !run.after(base).isEmpty()) {
+                    needed.add(run.after(base).first());
                 }
             }
         }
         return Collections.min(needed);
     }
 
-    private Optional<Problem> checkCut(ListedSegment copy) throws IOException {
+    private boolean isWhole(ListedSegment copy) throws IOException {
         try {
             StoredSegment _ = target.header(copy);
-            return Optional.empty();
+            return true;
         } catch (LogException _) {
-            return Optional.of(new Problem(
-                    Problem.Kind.DAMAGED,
-                    copy.id(),
-                    target.store().location() + copy.object().key() + " is incomplete; delete it, and copy again"));
+            return false;
         }
     }
 
@@ -132,33 +148,34 @@ public record LogCopy(
             added.add(next.get());
             last = last.next();
         }
-        return copy(added, last, before.problems());
+        var problems = new ArrayList<>(before.problems());
+        var sizes = new LongSummaryStatistics();
+        copy(new SegmentSpan(before.last().get().next(), added.size()), source.read(added), sizes, problems);
+        return new Result(sizes.getCount(), sizes.getSum(), Optional.of(last), List.copyOf(problems));
     }
 
-    private Result copy(List<ListedSegment> segments, SegmentId last, List<Problem> known) throws IOException {
-        var problems = new ArrayList<>(known);
-        var sizes = new LongSummaryStatistics();
-        for (List<ListedSegment> run : SegmentRun.split(segments)) {
-            try (SegmentReader reader = source.read(run)) {
-                for (ListedSegment segment : run) {
-                    try {
-                        SegmentFile file = reader.nextFile();
-                        Optional<Problem> objection = objection(file);
-                        objection.ifPresent(problems::add);
-                        if (objection.isEmpty()) {
-                            SegmentFile copy = encoding.isPresent()
-                                    ? encodedAnew(file, encoding.get())
-                                    : signer.map(file::signedBy).orElse(file);
-                            target.append(copy);
-                            sizes.accept(copy.bytes().size());
-                        }
-                    } catch (LogException e) {
-                        problems.add(new Problem(Problem.Kind.DAMAGED, segment.id(), String.valueOf(e.getMessage())));
+    private void copy(SegmentSpan span, SegmentReader reader, LongSummaryStatistics sizes, List<Problem> problems)
+            throws IOException {
+        try (reader) {
+            for (long position = 0; position < span.count(); position++) {
+                SegmentId id = span.get(position);
+                try {
+                    SegmentFile file = reader.nextFile();
+                    Optional<Problem> objection = objection(file);
+                    objection.ifPresent(problems::add);
+                    if (objection.isEmpty()) {
+                        SegmentFile copy = encoding.isPresent()
+                                ? encodedAnew(file, encoding.get())
+                                : signer.map(file::signedBy).orElse(file);
+                        target.append(copy);
+                        sizes.accept(copy.bytes().size());
                     }
+                } catch (LogException e) {
+                    problems.add(new Problem(Problem.Kind.DAMAGED, id, String.valueOf(e.getMessage())));
                 }
+                problems.subList(0, Math.max(0, problems.size() - MAX_PROBLEMS)).clear();
             }
         }
-        return new Result(sizes.getCount(), sizes.getSum(), Optional.of(last), List.copyOf(problems));
     }
 
     private Optional<Problem> objection(SegmentFile file) {

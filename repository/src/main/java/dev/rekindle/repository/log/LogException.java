@@ -49,6 +49,12 @@ public final class LogException extends IOException {
         return new LogException(new Damage(Optional.of(id), "segment " + id.path() + " cannot be trusted: " + why));
     }
 
+    static LogException laterFormat(SegmentId id, int format, int known) {
+        String explanation =
+                "segment " + id.path() + " has format " + format + ", and this version of rekindle reads " + known;
+        return new LogException(Reason.LATER_FORMAT, new Damage(Optional.of(id), explanation), "use a newer one");
+    }
+
     /** Reports a full backup that does not match its manifest. */
     public static LogException damagedBase(String explanation) {
         return new LogException(new Damage(Optional.empty(), explanation));

@@ -1,6 +1,5 @@
 package dev.rekindle.repository.log;
 
-import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.catalogue.CatalogueReader;
 import dev.rekindle.repository.history.Observation;
@@ -22,9 +21,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import java.util.ArrayDeque;
+import java.util.function.LongFunction;
 
 /**
- * A listing of a change log, matched with the backups beside it. It reads few headers and no changes, so it needs no private key
+ * The layout of a change log, matched with the backups beside it. It reads few headers and no changes, so it needs no private key
  * and notices only some damage: {@link LogCheck} reads everything. Not thread-safe.
  */
 public final class LogIndex {
@@ -34,33 +35,41 @@ public final class LogIndex {
 
     private static final String NO_BASE = "no full backup precedes these changes";
 
+    /** After this many unreadable segments in a row, a search finds the end of the damage. */
+    private static final int MAX_PROBED = 16;
+
     /** Reads headers. */
     public interface Search<T> {
         T run() throws IOException;
     }
 
     private final ChangeLog log;
-    private final List<ListedSegment> listed;
+    private final LogLayout layout;
     private final List<CatalogueEntry> backups;
     private final Map<SegmentId, SegmentHeader> headers = new HashMap<>();
     private final NavigableMap<SegmentId, LogException> damaged = new TreeMap<>();
-
+    private Map<SegmentId, SegmentHeader> earlierHeaders = Map.of();
+    /** The layout without unreadable ends. */
+    private List<SegmentSpan> usable;
     /** Both are kept until more damage is found. */
     private @Nullable List<SegmentRun> knownRuns;
 
     private @Nullable List<RestorableRun> knownParts;
 
-    private LogIndex(ChangeLog log, List<ListedSegment> listed, Collection<CatalogueEntry> entries) {
-        this.log = log;
-        this.listed = listed;
+    /** Of the entries, only verified backups in the log's directory count. */
+    public LogIndex(LogLayout layout, Collection<CatalogueEntry> entries) {
+        this.log = layout.log();
+        this.layout = layout;
         this.backups = entries.stream()
                 .filter(entry -> entry.verified()
                         && entry.directory().equals(log.directory().value()))
                 .sorted(CatalogueEntry.NEWEST_FIRST.reversed())
                 .toList();
+        this.usable = layout.spans();
+        damaged.putAll(layout.damaged());
     }
 
-    /** Lists the log and reads the backups beside it. */
+    /** Lists the recent part of a log, and reads the backups beside it. */
     public static LogIndex read(ChangeLog log) throws IOException {
         return of(
                 log,
@@ -69,17 +78,49 @@ public final class LogIndex {
                         .entries());
     }
 
-    /** Lists the log. Of the entries, only verified backups in its directory count. */
+    /** Lists the recent part of a log. */
     public static LogIndex of(ChangeLog log, Collection<CatalogueEntry> entries) throws IOException {
-        return new LogIndex(log, log.list(), entries);
+        return new LogIndex(LogLayout.outline(log).listPresumed(LogLayout.RECENT_FOLDERS), entries);
     }
 
-    /** Matches the same listing with other backups. */
+    /** Returns what each timeline shows of its etcd, from its two ends alone. */
+    public static List<Observation> outline(ChangeLog log) throws IOException {
+        var ends = new LogIndex(LogLayout.outline(log), List.of());
+        List<Observation> timelines = List.copyOf(ends.timelines().values());
+        ends.requireKnownFormat();
+        return timelines;
+    }
+
+    /** Matches the layout, as it is by now, with these backups. The headers that this index has used are not read again. */
     public LogIndex with(Collection<CatalogueEntry> entries) {
-        var other = new LogIndex(log, listed, entries);
-        other.headers.putAll(headers);
+        var other = new LogIndex(layout, entries);
+        other.earlierHeaders = headers;
         other.damaged.putAll(damaged);
+        other.damaged.keySet().removeIf(id -> !layout.contains(id));
         return other;
+    }
+
+    /** Lists up to this many of the folders that are only presumed, newest first. */
+    public LogIndex listPresumed(int folders) throws IOException {
+        layout.listPresumed(folders);
+        followLayout();
+        return this;
+    }
+
+    /** Lists what is only presumed of a span. Returns whether there was any, so that earlier results may be wrong. */
+    public boolean listPresumed(SegmentSpan span) throws IOException {
+        boolean listed = layout.listPresumed(span);
+        if (listed) {
+            followLayout();
+        }
+        return listed;
+    }
+
+    private void followLayout() {
+        usable = layout.spans();
+        damaged.putAll(layout.damaged());
+        knownRuns = null;
+        knownParts = null;
     }
 
     /** Leaves out a segment whose damage only a reader of its changes could find. */
@@ -94,14 +135,23 @@ public final class LogIndex {
         return log;
     }
 
-    /** Returns all segments, in order. */
-    public List<ListedSegment> segments() {
-        return listed;
+    /** Returns which segments there are. */
+    public LogLayout layout() {
+        return layout;
     }
 
     /** Returns the verified backups, oldest first. */
-    List<CatalogueEntry> backups() {
+    public List<CatalogueEntry> backups() {
         return backups;
+    }
+
+    /** Fails if a newer release wrote one of the segments that were read. Only that release knows what they need. */
+    void requireKnownFormat() throws LogException {
+        for (LogException damage : damaged.values()) {
+            if (damage.reason() == LogException.Reason.LATER_FORMAT) {
+                throw damage;
+            }
+        }
     }
 
     /** Returns the unbroken parts of the log, oldest first, with or without a backup. */
@@ -110,22 +160,49 @@ public final class LogIndex {
             return knownRuns;
         }
         var runs = new ArrayList<SegmentRun>();
-        for (List<ListedSegment> run : SegmentRun.split(
-                listed.stream().filter(each -> !damaged.containsKey(each.id())).toList())) {
-            int start = 0;
-            int end = run.size();
-            while (start < end && !isReadable(run.get(start))) {
-                start++;
-            }
-            while (start < end && !isReadable(run.get(end - 1))) {
-                end--;
-            }
-            if (start < end) {
-                runs.add(new SegmentRun(run.subList(start, end), this::header));
+        for (var open = new ArrayDeque<>(usable); !open.isEmpty(); ) {
+            SegmentSpan span = withReadableEnds(open.removeFirst());
+            SegmentId bad = damaged.ceilingKey(span.first());
+            if (bad != null && span.contains(bad)) {
+                open.addFirst(span.from(bad.next()));
+                open.addFirst(span.before(bad));
+            } else if (!span.isEmpty()) {
+                runs.add(new SegmentRun(span, this::header));
             }
         }
+        usable = runs.stream().map(SegmentRun::segments).toList();
         knownRuns = List.copyOf(runs);
         return knownRuns;
+    }
+
+    private SegmentSpan withReadableEnds(SegmentSpan span) throws IOException {
+        // A search from one end can jump over all that is readable near the other.
+        SegmentSpan shorter = withReadableEnd(span);
+        SegmentSpan rest = shorter.isEmpty() ? span : shorter;
+        return withReadableEnd(rest.slice(countUnreadable(rest.count(), rest::get), rest.count()));
+    }
+
+    private SegmentSpan withReadableEnd(SegmentSpan span) throws IOException {
+        return span.slice(0, span.count() - countUnreadable(span.count(), i -> span.get(span.count() - 1 - i)));
+    }
+
+    /** Counts the unreadable segments at one end. All from before a change of keys may be, so a long row is searched. */
+    private long countUnreadable(long count, LongFunction<SegmentId> fromEnd) throws IOException {
+        long bad = -1;
+        long good = 0;
+        while (good < count && !isReadable(fromEnd.apply(good))) {
+            bad = good;
+            good = good < MAX_PROBED || good == count - 1 ? good + 1 : Math.min(2 * good, count - 1);
+        }
+        while (good - bad > 1) {
+            long middle = (bad + good) / 2;
+            if (isReadable(fromEnd.apply(middle))) {
+                good = middle;
+            } else {
+                bad = middle;
+            }
+        }
+        return good;
     }
 
     /** Returns what can be restored. */
@@ -135,11 +212,34 @@ public final class LogIndex {
             return new RestoreWindow(
                     parts.stream().map(RestorableRun::range).toList(),
                     gaps(parts),
-                    listed.size(),
-                    listed.stream()
-                            .mapToLong(segment -> segment.object().size())
-                            .sum());
+                    SegmentSpan.count(layout.spans()),
+                    layout.bytes(),
+                    uncheckedBefore(parts));
         });
+    }
+
+    /** Returns the time of the first base whose changes were all listed, or else one after the last range. */
+    private Optional<Instant> uncheckedBefore(List<RestorableRun> parts) throws IOException {
+        List<SegmentId> presumed = layout.presumed();
+        if (presumed.isEmpty() || parts.isEmpty()) {
+            return Optional.empty();
+        }
+        SegmentId listed = presumed.getLast().folder(1);
+        for (RestorableRun part : parts) {
+            if (part.run().first().id().compareTo(listed) >= 0) {
+                return Optional.of(part.range().from());
+            }
+            if (part.run().segments().contains(listed)) {
+                SegmentHeader first = header(listed);
+                for (CatalogueEntry base : part.bases()) {
+                    if (revision(base) >= first.afterRevision() && base.time().isAfter(first.start())) {
+                        return Optional.of(Collections.max(List.of(
+                                range(part.run(), base).from(), RestoreWindow.roundUp(first.start()))));
+                    }
+                }
+            }
+        }
+        return Optional.of(parts.getLast().range().to().plusSeconds(1));
     }
 
     /** Returns what each timeline shows of its etcd, by name and oldest first. */
@@ -148,9 +248,22 @@ public final class LogIndex {
         var timelines = new TreeMap<String, Observation>();
         for (SegmentRun run : runs()) {
             String name = run.first().id().timeline();
-            timelines.put(name, LogOutline.observe(log, firsts.computeIfAbsent(name, _ -> run.first()), run.last()));
+            timelines.put(name, observe(firsts.computeIfAbsent(name, _ -> run.first()), run.last()));
         }
         return timelines;
+    }
+
+    private Observation observe(SegmentHeader first, SegmentHeader last) {
+        String directory = log.directory().value();
+        return new Observation(
+                "timeline " + first.id().timeline() + (directory.isEmpty() ? "" : " of " + directory),
+                directory,
+                "",
+                first.clusterId(),
+                first.start(),
+                last.end(),
+                first.afterRevision(),
+                last.lastRevision());
     }
 
     /** Returns the gap after the last restorable change, if more was recorded. */
@@ -159,13 +272,9 @@ public final class LogIndex {
     }
 
     private boolean hasLostEnd(List<RestorableRun> parts) {
-        return !listed.isEmpty()
-                && (parts.isEmpty()
-                        || !parts.getLast()
-                                .run()
-                                .last()
-                                .id()
-                                .equals(listed.getLast().id()));
+        return layout.last()
+                .filter(last -> parts.isEmpty() || !parts.getLast().run().last().id().equals(last))
+                .isPresent();
     }
 
     /** Returns the runs that have a backup, oldest first. */
@@ -249,11 +358,11 @@ public final class LogIndex {
             }
         }
         if (hasLostEnd(parts)) {
-            Instant end = RestoreWindow.roundUp(time(listed.getLast(), SegmentHeader::end));
+            Instant end = RestoreWindow.roundUp(time(layout.last().orElseThrow(), SegmentHeader::end));
             gaps.add(
                     parts.isEmpty()
                             ? new Gap(
-                                    RestoreWindow.roundUp(time(listed.getFirst(), SegmentHeader::start)),
+                                    RestoreWindow.roundUp(time(layout.spans().getFirst().first(), SegmentHeader::start)),
                                     end,
                                     runs.isEmpty() ? cause(damaged.firstEntry().getValue()) : NO_BASE)
                             : gapAfter(parts.getLast(), end, runs));
@@ -261,8 +370,10 @@ public final class LogIndex {
         return gaps;
     }
 
-    private Instant time(ListedSegment segment, Function<SegmentHeader, Instant> field) throws IOException {
-        return damaged.containsKey(segment.id()) ? segment.object().lastModified() : field.apply(header(segment));
+    private Instant time(SegmentId segment, Function<SegmentHeader, Instant> field) throws IOException {
+        return damaged.containsKey(segment)
+                ? log.find(segment).map(each -> each.object().lastModified()).orElse(layout.modified())
+                : field.apply(header(segment));
     }
 
     private Gap gapAfter(RestorableRun part, Instant end, List<SegmentRun> runs) {
@@ -283,7 +394,9 @@ public final class LogIndex {
     }
 
     private static String cause(LogException damage) {
-        return damage.damage().orElseThrow().explanation();
+        return damage.reason() == LogException.Reason.LATER_FORMAT
+                ? String.valueOf(damage.getMessage())
+                : damage.damage().orElseThrow().explanation();
     }
 
     /** Repeats a search without the damaged segment that it met, so that damage costs only the times that depend on it. */
@@ -300,32 +413,24 @@ public final class LogIndex {
         }
     }
 
-    private boolean isReadable(ListedSegment segment) throws IOException {
+    private boolean isReadable(SegmentId segment) throws IOException {
         return aroundDamage(
-                () -> !damaged.containsKey(segment.id()) && header(segment).id().equals(segment.id()));
+                () -> !damaged.containsKey(segment) && header(segment).id().equals(segment));
     }
 
-    private SegmentHeader header(ListedSegment segment) throws IOException {
-        SegmentHeader header = headers.get(segment.id());
+    private SegmentHeader header(SegmentId segment) throws IOException {
+        SegmentHeader header = headers.getOrDefault(segment, earlierHeaders.get(segment));
         if (header == null) {
             try {
-                header = log.header(segment).header();
-            } catch (ObjectStoreException e) {
-                if (e.kind() != ObjectStoreException.Kind.NOT_FOUND) {
-                    throw e;
-                }
-                throw remember(segment, LogException.damaged(segment.id(), "it has just been deleted"));
+                // The lists that only a replay needs can be long.
+                header = log.header(segment).header().withLeases(List.of()).withLastChanges(List.of());
             } catch (LogException e) {
-                throw e.reason() == LogException.Reason.DAMAGED ? remember(segment, e) : e;
+                exclude(segment, e);
+                throw e;
             }
-            headers.put(segment.id(), header);
         }
+        headers.put(segment, header);
         return header;
-    }
-
-    private LogException remember(ListedSegment segment, LogException damage) {
-        exclude(segment.id(), damage);
-        return damage;
     }
 
     static Manifest manifest(CatalogueEntry backup) {

@@ -12,6 +12,7 @@ import java.util.List;
  * @param base the newest backup of the timeline up to the revision
  * @param time every write that was committed before it is at or below the revision
  * @param segments from the one with the base's revision to the end of the unbroken log, which may be far beyond the revision
+ * @param chain those of the segments that lead up to the revision
  * @param laterBackups the hashes of the timeline's backups after the base, in order; they serve as checkpoints
  * @param highestRevision of any timeline or backup; a revision bump must exceed it
  */
@@ -20,12 +21,13 @@ public record ReplayPlan(
         String timeline,
         long revision,
         Instant time,
-        List<ListedSegment> segments,
+        SegmentSpan segments,
+        SegmentSpan chain,
         List<HashKv> laterBackups,
         long highestRevision) {
 
     public ReplayPlan {
-        segments = List.copyOf(segments);
+        
         laterBackups = List.copyOf(laterBackups);
     }
 

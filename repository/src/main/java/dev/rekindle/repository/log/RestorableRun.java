@@ -96,12 +96,15 @@ public record RestorableRun(SegmentRun run, List<CatalogueEntry> bases, RestoreW
                 .flatMap(each -> LogIndex.manifest(each).snapshot().hashKv().stream())
                 .map(hash -> new HashKv(Long.parseLong(hash.hash(), 16), hash.revision(), hash.compactRevision()))
                 .toList();
+        SegmentSpan segments = run.from(header -> header.lastRevision() >= LogIndex.revision(base));
+        SegmentId target = run.from(header -> header.lastRevision() >= revision).first();
         return new ReplayPlan(
                 base,
                 range.timeline(),
                 revision,
                 time,
-                run.from(header -> header.lastRevision() >= LogIndex.revision(base)),
+                segments,
+                segments.before(target.next()),
                 later,
                 highestRevision);
     }

@@ -1,6 +1,5 @@
 package dev.rekindle.repository.log;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.google.protobuf.ByteString;
@@ -29,11 +28,18 @@ public final class SegmentFile {
     /** The size limit of a segment, stored or decoded. One revision can exceed the size at which a recorder seals. */
     public static final int MAX_BYTES = 96 << 20;
 
+    /** The size limit of the two lines before the body. */
+    static final int MAX_HEADER_BYTES = 4 << 20;
+    /** Each change takes more heap than its few bytes in the body. */
+    private static final int MAX_CHANGES = 1 << 20;
+
     private static final int FORMAT = 1;
     private static final ByteString NEWLINE = ByteString.copyFromUtf8("\n");
     private static final ObjectMapper JSON = ManifestJson.newMapper().disable(SerializationFeature.INDENT_OUTPUT);
 
     record Line(int format, SegmentHeader segment, Body body) {}
+
+    record Format(int format) {}
 
     record Body(int size, String sha256, int plainSize, boolean gzip, List<StoredEncoding.Recipient> recipients) {}
 
@@ -117,18 +123,17 @@ public final class SegmentFile {
     /** Parses a segment of this size, or its start, and checks all but the body's content. */
     static SegmentFile parse(SegmentId id, ByteString bytes, long size, Optional<ManifestVerifier> verifier)
             throws LogException {
-        int first = lineEnd(bytes, 0);
-        int second = lineEnd(bytes, first + 1);
-        ByteString text = bytes.substring(0, first);
-        Line line = parseLine(id, text);
-        if (second >= bytes.size() || second + 1L + line.body().size() != size) {
-            throw LogException.damaged(id, "it does not have the size that its header gives");
-        }
-        if (!line.segment().id().equals(id)) {
+        ByteString start = bytes.substring(0, Math.min(bytes.size(), MAX_HEADER_BYTES));
+        int first = lineEnd(start, 0);
+        int second = lineEnd(start, first + 1);
+        if (second >= start.size()) {
             throw LogException.damaged(
                     id,
-                    "it was written as " + KeySyntax.quoted(line.segment().id().path()));
+                    size > MAX_HEADER_BYTES
+                            ? "its header has more than " + MAX_HEADER_BYTES + " bytes"
+                            : "its header is unreadable");
         }
+        ByteString text = bytes.substring(0, first);
         Optional<byte[]> signature =
                 Optional.of(bytes.substring(first + 1, second).toByteArray()).filter(found -> found.length > 0);
         if (verifier.isPresent()
@@ -136,25 +141,33 @@ public final class SegmentFile {
                         instanceof SignatureCheck.BadSignature bad) {
             throw LogException.damaged(id, bad.reason());
         }
+        Line line = parseLine(id, text);
+        if (second + 1L + line.body().size() != size) {
+            throw LogException.damaged(id, "it does not have the size that its header gives");
+        }
+        if (!line.segment().id().equals(id)) {
+            throw LogException.damaged(
+                    id,
+                    "it was written as " + KeySyntax.quoted(line.segment().id().path()));
+        }
         return new SegmentFile(bytes, line, text);
     }
 
+    /** Builds no tree, which would take many times the memory of the text. */
     private static Line parseLine(SegmentId id, ByteString text) throws LogException {
         int format;
         try {
-            JsonNode json = JSON.readTree(text.newInput());
-            format = json.path("format").asInt();
+            format = Optional.ofNullable(JSON.readValue(text.newInput(), Format.class))
+                    .map(Format::format)
+                    .orElse(0);
             if (format == FORMAT) {
-                return JSON.treeToValue(json, Line.class);
+                return JSON.readValue(text.newInput(), Line.class);
             }
         } catch (IOException | IllegalArgumentException _) {
             format = 0;
         }
         throw format > FORMAT
-                ? new LogException(
-                        LogException.Reason.LATER_FORMAT,
-                        "segment " + id.path() + " has format " + format + ", and this version of rekindle reads "
-                                + FORMAT + "; use a newer one")
+                ? LogException.laterFormat(id, format, FORMAT)
                 : LogException.damaged(id, "its header is unreadable");
     }
 
@@ -215,10 +228,16 @@ public final class SegmentFile {
                 .newCodedInput();
         in.enableAliasing(true);
         var revisions = new ArrayList<LoggedRevision>();
+        long total = 0;
         try {
             while (!in.isAtEnd()) {
                 var changes = new ArrayList<Change>();
-                for (int count = in.readUInt32(); count > 0; count--) {
+                int count = in.readUInt32();
+                total += Math.max(1, count);
+                if (total > MAX_CHANGES) {
+                    throw new IOException("too many changes");
+                }
+                for (; count > 0; count--) {
                     changes.add(new Change(in.readBool(), in.readBytes()));
                 }
                 revisions.add(new LoggedRevision(header.afterRevision() + revisions.size() + 1, changes));

@@ -5,6 +5,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * What a segment says about its changes. It is never encrypted, so a log can be listed, checked and continued without a private key.
@@ -35,6 +36,9 @@ public record SegmentHeader(
         List<String> lastChanges)
         implements SegmentHeaderBuilder.With {
 
+    private static final Pattern CLUSTER_ID = Pattern.compile("[0-9a-f]{1,16}");
+    private static final int MAX_LAST_CHANGES = 1000;
+
     /** A lease's granted time to live; 0 if the lease was gone when the recorder asked. */
     public record LeaseTime(long id, long seconds) {}
 
@@ -46,12 +50,23 @@ public record SegmentHeader(
         if (lastRevision < afterRevision || marks.isEmpty() || marks.getLast().revision() > lastRevision) {
             throw new IllegalArgumentException("the revisions of a segment must include its marks");
         }
+        if (!CLUSTER_ID.matcher(clusterId).matches()
+                || afterRevision < 0
+                || lastChanges.size() > MAX_LAST_CHANGES
+                || marks.stream().anyMatch(mark -> isFar(mark.sent()) || isFar(mark.answered()))) {
+            throw new IllegalArgumentException("a field of a segment is out of range");
+        }
         for (int i = 1; i < marks.size(); i++) {
             if (marks.get(i).revision() < marks.get(i - 1).revision()
                     || marks.get(i).answered().isBefore(marks.get(i - 1).answered())) {
                 throw new IllegalArgumentException("the marks of a segment must be in order");
             }
         }
+    }
+
+    /** Calculations with a time at the end of its range would overflow. */
+    private static boolean isFar(Instant time) {
+        return Math.abs(time.getEpochSecond()) > 1L << 37;
     }
 
     /** Returns the time of the first mark. */

@@ -2,10 +2,10 @@ package dev.rekindle.repository.log;
 
 import dev.rekindle.repository.BackupKeys;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.time.DateTimeException;
 
 /**
  * The place of a segment in a log. Its key depends on nothing else, so only one recorder can create it.
@@ -17,8 +17,10 @@ public record SegmentId(String timeline, long sequence) implements Comparable<Se
 
     private static final Pattern KEY = Pattern.compile("([0-9]{8}T[0-9]{6}Z)/[0-9]{7}/([0-9]{10})\\.segment");
 
-    /** Keeps the directories of a volume small. */
-    private static final int PER_DIRECTORY = 1000;
+    /** Keeps the directories of a volume small, and fills one page of a bucket's listing. */
+    static final int PER_FOLDER = 1000;
+
+    private static final Instant END_OF_NAMES = Instant.parse("9999-01-01T00:00:00Z");
 
     /** Starts a timeline that sorts after the newest one, also if the clock was set back. */
     public static SegmentId first(Instant now, Optional<SegmentId> newest) {
@@ -33,7 +35,7 @@ public record SegmentId(String timeline, long sequence) implements Comparable<Se
         Matcher parts = KEY.matcher(path);
         return parts.matches()
                 ? Optional.of(new SegmentId(parts.group(1), Long.parseLong(parts.group(2))))
-                        .filter(id -> id.path().equals(path))
+                        .filter(id -> id.path().equals(path) && id.hasValidTimeline())
                 : Optional.empty();
     }
 
@@ -44,7 +46,21 @@ public record SegmentId(String timeline, long sequence) implements Comparable<Se
 
     /** Returns the key relative to the log. */
     public String path() {
-        return timeline + "/" + padded(sequence / PER_DIRECTORY, 7) + "/" + padded(sequence, 10) + ".segment";
+        return folderPath() + "/" + padded(sequence, 10) + ".segment";
+    }
+
+    String folderPath() {
+        return timeline + "/" + padded(sequence / PER_FOLDER, 7);
+    }
+
+    /** Returns the first possible segment of this one's folder, which stands for the folder. */
+    SegmentId folder() {
+        return folder(0);
+    }
+
+    /** Returns the folder that is this many later. */
+    SegmentId folder(int ahead) {
+        return new SegmentId(timeline, (sequence / PER_FOLDER + ahead) * PER_FOLDER);
     }
 
     /** A listing formats every segment's path, and {@code String.format} is slow. */
@@ -53,14 +69,22 @@ public record SegmentId(String timeline, long sequence) implements Comparable<Se
         return "0".repeat(Math.max(0, width - digits.length())) + digits;
     }
 
+    /** No timeline could follow one that has no date, or the very last. */
+    private boolean hasValidTimeline() {
+        try {
+            return timelineStart().isBefore(END_OF_NAMES);
+        } catch (DateTimeException _) {
+            return false;
+        }
+    }
+
     private Instant timelineStart() {
         return BackupKeys.STAMP.parse(timeline, Instant::from);
     }
 
     @Override
     public int compareTo(SegmentId other) {
-        return Comparator.comparing(SegmentId::timeline)
-                .thenComparingLong(SegmentId::sequence)
-                .compare(this, other);
+        int order = timeline.compareTo(other.timeline);
+        return order != 0 ? order : Long.compare(sequence, other.sequence);
     }
 }

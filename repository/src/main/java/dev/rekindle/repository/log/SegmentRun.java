@@ -3,11 +3,11 @@ package dev.rekindle.repository.log;
 import dev.rekindle.repository.manifest.Manifest;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
 
 /** Consecutive segments of one timeline. Searches read few headers, and each only once. Not thread-safe. */
 public final class SegmentRun {
@@ -17,37 +17,23 @@ public final class SegmentRun {
 
     /** Reads a header. */
     interface Headers {
-        SegmentHeader of(ListedSegment segment) throws IOException;
+        SegmentHeader of(SegmentId segment) throws IOException;
     }
 
-    private final List<ListedSegment> segments;
+    private final SegmentSpan segments;
     private final Headers headers;
     private final SegmentHeader first;
     private final SegmentHeader last;
 
-    SegmentRun(List<ListedSegment> segments, Headers headers) throws IOException {
+    SegmentRun(SegmentSpan segments, Headers headers) throws IOException {
         this.segments = segments;
         this.headers = headers;
-        this.first = headers.of(segments.getFirst());
-        this.last = headers.of(segments.getLast());
-    }
-
-    /** Splits a listing at each new timeline and each missing segment. */
-    static List<List<ListedSegment>> split(List<ListedSegment> listed) {
-        var runs = new ArrayList<List<ListedSegment>>();
-        int start = 0;
-        for (int i = 1; i <= listed.size(); i++) {
-            if (i == listed.size()
-                    || !listed.get(i).id().equals(listed.get(i - 1).id().next())) {
-                runs.add(listed.subList(start, i));
-                start = i;
-            }
-        }
-        return runs;
+        this.first = headers.of(segments.first());
+        this.last = headers.of(segments.last());
     }
 
     /** Returns all segments. */
-    public List<ListedSegment> segments() {
+    public SegmentSpan segments() {
         return segments;
     }
 
@@ -62,18 +48,24 @@ public final class SegmentRun {
     }
 
     /** Returns the segments from the first that passes a test, which all later ones must pass too. */
-    public List<ListedSegment> from(Predicate<SegmentHeader> reached) throws IOException {
-        int low = reached.test(last) ? 0 : segments.size();
-        int high = reached.test(first) ? 0 : segments.size() - 1;
+    public SegmentSpan from(Predicate<SegmentHeader> reached) throws IOException {
+        long low = reached.test(last) ? 0 : segments.count();
+        long high = reached.test(first) ? 0 : segments.count() - 1;
         while (low < high) {
-            int middle = (low + high) >>> 1;
+            long middle = (low + high) >>> 1;
             if (reached.test(headers.of(segments.get(middle)))) {
                 high = middle;
             } else {
                 low = middle + 1;
             }
         }
-        return segments.subList(low, segments.size());
+        return segments.slice(low, segments.count());
+    }
+
+    /** Returns the segments that a replay onto a base can need. A quiet etcd keeps one revision for ever, so time counts too. */
+    public SegmentSpan after(CatalogueEntry base) throws IOException {
+        return from(header ->
+                header.lastRevision() > LogIndex.revision(base) || !header.end().isBefore(base.time()));
     }
 
     /** Returns the first mark that passes a test, which all later ones must pass too. */
@@ -89,8 +81,8 @@ public final class SegmentRun {
 
     /** One header has both neighbours, because it repeats the last mark before it. */
     private List<TimeMark> marksAround(Predicate<TimeMark> reached) throws IOException {
-        List<ListedSegment> rest = from(header -> reached.test(header.marks().getLast()));
-        return (rest.isEmpty() ? last : headers.of(rest.getFirst())).marks();
+        SegmentSpan rest = from(header -> reached.test(header.marks().getLast()));
+        return (rest.isEmpty() ? last : headers.of(rest.first())).marks();
     }
 
     /** Returns whether a backup has this cluster's ID, and a revision and time within these segments. */

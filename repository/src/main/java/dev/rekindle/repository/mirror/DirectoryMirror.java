@@ -39,6 +39,7 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import dev.rekindle.repository.log.LogLayout;
 
 /** Runs every step of a {@link Mirror} once, so that the copy restores and doubts what its source does. It deletes no data. */
 public final class DirectoryMirror {
@@ -66,7 +67,7 @@ public final class DirectoryMirror {
             if (!problems.isEmpty()) {
                 throw new LogException(
                         LogException.Reason.DAMAGED,
-                        problems.size() + " of the segments could not be copied: "
+                        problems.size() + (problems.size() < LogCopy.MAX_PROBLEMS ? "" : " or more") + " of the segments could not be copied: "
                                 + problems.getFirst().message());
             }
             if (!failed.isEmpty()) {
@@ -205,8 +206,8 @@ public final class DirectoryMirror {
     }
 
     private LogIndex listOwnLog(ObjectPrefix directory, Set<String> clusters) throws IOException {
-        source.index(directory).runs().forEach(run -> clusters.add(run.last().clusterId()));
-        LogIndex held = LogIndex.of(target, List.of());
+        source.index(directory).listPresumed(Integer.MAX_VALUE).runs().forEach(run -> clusters.add(run.last().clusterId()));
+        var held = new LogIndex(LogLayout.outline(target).listAll(), List.of());
         if (!held.runs().isEmpty()
                 && !clusters.contains(held.runs().getLast().last().clusterId())) {
             throw new ForeignTargetException(target, "the change log");
@@ -224,7 +225,7 @@ public final class DirectoryMirror {
             copyBases(mirror, from);
             backups = heldBackups();
         }
-        LogIndex copy = LogIndex.of(target, backups);
+        var copy = new LogIndex(LogLayout.outline(target).listAll(), backups);
         // The pins keep a prune of the copies from deleting the bases.
         Mirror.applyWindow(copy, Instant.EPOCH, WHOLE_LOG)
                 .ifPresent(denied -> warnings.add("an old pin stays: " + denied.getMessage()));

@@ -137,6 +137,12 @@ public final class Mirror {
     /** Pins the bases of a target's window, and deletes the changes before it. Returns a deletion that the store denied. */
     public static Optional<ObjectStoreException> applyWindow(LogIndex target, Instant now, Duration window)
             throws IOException {
-        return LogRetention.plan(target, now, window).applyAsAllowed(target.log());
+        return applyWindow(target, now, window, Instant.MIN);
+    }
+
+    /** Leaves what an earlier owner has stored. */
+    public static Optional<ObjectStoreException> applyWindow(
+            LogIndex target, Instant now, Duration window, Instant ownedSince) throws IOException {
+        return LogRetention.plan(target, now, window, ownedSince).applyAsAllowed(target.log()).denied();
     }
 }

@@ -14,7 +14,6 @@ import dev.rekindle.repository.encoding.EncodingException;
 import dev.rekindle.repository.encoding.KeyCheck;
 import dev.rekindle.repository.encoding.Sha256;
 import dev.rekindle.repository.log.ChangeLog;
-import dev.rekindle.repository.log.ListedSegment;
 import dev.rekindle.repository.log.LogException;
 import dev.rekindle.repository.log.ReplayPlan;
 import dev.rekindle.repository.log.RestorePoint;
@@ -96,22 +95,9 @@ public final class SnapshotBuilder {
         }
     }
 
-    /** Estimates the bytes of base and result together, as if every change added a key. Reads a few headers. */
+    /** Estimates the bytes of base and result together, as if every change added a key. Lists the changes. */
     public static long scratchBytes(ChangeLog log, ReplayPlan plan) throws IOException {
-        int low = 0;
-        int high = plan.segments().size() - 1;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (endsBefore(log, plan.segments().get(middle), plan.revision())) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        long stored = plan.segments().stream()
-                .limit(low + 1L)
-                .mapToLong(segment -> segment.object().size())
-                .sum();
+        long stored = log.bytes(plan.chain());
         Manifest base = plan.manifest();
         long ratio = base.encoding().flatMap(StoredEncoding::compression).isPresent() ? 8 : 2;
         long rows =
@@ -120,15 +106,6 @@ public final class SnapshotBuilder {
                 + Math.min(ratio * stored, MAX_GROWTH_BYTES)
                 + rows * RowIndex.ROW_BYTES
                 + (1 << 20);
-    }
-
-    private static boolean endsBefore(ChangeLog log, ListedSegment segment, long revision) throws IOException {
-        try {
-            return log.header(segment).header().lastRevision() < revision;
-        } catch (LogException _) {
-            // A build succeeds only if the damage is beyond its target.
-            return false;
-        }
     }
 
     /** Applies etcd-backup-restore's {@code Incr-…} files in a directory. Their times are those of arrival, not of commit. */

@@ -16,7 +16,6 @@ import dev.rekindle.repository.history.Observation;
 import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.LogException;
 import dev.rekindle.repository.log.LogIndex;
-import dev.rekindle.repository.log.LogOutline;
 import dev.rekindle.repository.log.RestorePoint;
 import dev.rekindle.repository.manifest.ManifestVerifier;
 import java.io.IOException;
@@ -31,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import dev.rekindle.repository.log.LogLayout;
 
 /** The backups, change logs and history below a prefix. It lists each once, and never writes. Not thread-safe; the caller closes the store. */
 public final class Repository {
@@ -92,11 +92,11 @@ public final class Repository {
         return new ChangeLog(store, directory, verifier, keys);
     }
 
-    /** Lists the change log of a directory. */
+    /** Lists the ends of a directory's change log. A selection lists the changes that it needs. */
     public LogIndex index(ObjectPrefix directory) throws IOException {
         LogIndex index = indexes.get(directory);
         if (index == null) {
-            index = LogIndex.of(log(directory), catalogue().entries());
+            index = new LogIndex(LogLayout.outline(log(directory)), catalogue().entries());
             indexes.put(directory, index);
         }
         return index;
@@ -105,7 +105,7 @@ public final class Repository {
     List<Observation> outline(ObjectPrefix directory) throws IOException {
         List<Observation> outline = outlines.get(directory);
         if (outline == null) {
-            outline = LogOutline.read(log(directory));
+            outline = LogIndex.outline(log(directory));
             outlines.put(directory, outline);
         }
         return outline;
@@ -124,7 +124,11 @@ public final class Repository {
         while (true) {
             try {
                 Chosen chosen = new StoreSurvey(this, selector, unpublished).choose(rules);
-                if (!clearWrongMark(chosen.backup().time(), rules)) {
+                // A hole in the part of the log that was not listed yet would change the choice.
+                boolean wasPresumed = chosen.replay().isPresent()
+                        && index(BackupKeys.directoryOf(chosen.backup().key()))
+                                .listPresumed(chosen.replay().get().chain());
+                if (!wasPresumed && !clearWrongMark(chosen.backup().time(), rules)) {
                     return chosen;
                 }
             } catch (RefusalException e) {

@@ -85,10 +85,43 @@ class ChangeLogTest {
 
     @Test
     void leavesALaterFormatAlone() throws IOException {
-        Files.writeString(written.timeline(0, 100, 1).getFirst(), "{\"format\":2}\n\n");
+        Files.writeString(written.timeline(0, 100, 2).getLast(), "{\"format\":2}\n\n");
+        written.backup(0, 100);
+
+        assertThat(written.resolve(60).revision()).isEqualTo(106);
+        assertThatThrownBy(() -> written.resolve(new RestorePoint.AtEnd())).hasMessageContaining("use a newer one");
 
         assertThatThrownBy(() -> LogRetention.plan(written.index(), Instant.now(), Duration.ZERO))
                 .hasMessageContaining("use a newer one");
+    }
+
+    @Test
+    void checksSizeAndSignatureOfAHeaderBeforeItParsesIt() throws IOException {
+        List<Path> files = written.timeline(0, 100, 2);
+        TestKey key = TestKey.in(directory, "signing");
+        var signed = new ChangeLog(
+                written.store,
+                ObjectPrefix.ROOT,
+                Optional.of(ManifestVerifier.of(List.of(key.publicPem()), ManifestVerifier.Demand.REQUIRED)),
+                List.of());
+        Files.writeString(files.getFirst(), "{\"format\":2}\n\n");
+        // As a tree, this would not fit into the tests' heap.
+        Files.writeString(files.getLast(), "{\"format\":1,\"x\":[" + "{},".repeat(20_000_000) + "{}]}\n\n");
+
+        assertThat(LogCheck.of(signed).problems())
+                .satisfiesExactly(
+                        later -> assertThat(later).contains("has no signature"),
+                        large -> assertThat(large).contains("0000000002.segment", "more than 4194304 bytes"));
+    }
+
+    @Test
+    void ignoresATimelineWithoutADate() throws IOException {
+        Path file = written.timeline(0, 100, 1).getFirst();
+        Path stray = Path.of(file.toString().replace("20260101T000000Z", "99999999T999999Z"));
+        Files.createDirectories(stray.resolveSibling(""));
+        Files.copy(file, stray);
+
+        assertThat(written.log.list()).hasSize(1);
     }
 
     @Test

@@ -37,6 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import java.util.Arrays;
+import java.nio.file.attribute.FileTime;
 
 class LogIndexTest {
 
@@ -235,6 +237,33 @@ class LogIndexTest {
     }
 
     @Test
+    void leavesTheSegmentsAndPinsOfAnEarlierOwner() throws IOException {
+        written.timeline(0, 100, 3);
+        ObjectKey inherited = written.backup(0, 100);
+        LogRetention.plan(written.index(), at(180), Duration.ofDays(1)).apply(written.log);
+        Files.setLastModifiedTime(written.store.path(BackupKeys.pinOf(inherited)), FileTime.from(at(180)));
+        List<Path> own = written.timeline(1000, 500, 10);
+        written.backup(1000, 500);
+        written.backup(1190, 519);
+
+        LogRetention.plan(written.index(), at(1600), Duration.ofMinutes(5), at(900))
+                .apply(written.log);
+
+        assertThat(own.getFirst()).doesNotExist();
+        assertThat(written.log.list()).hasSize(3 + 7);
+        assertThat(written.store.head(BackupKeys.pinOf(inherited))).isPresent();
+    }
+
+    @Test
+    void showsASegmentThatWasChangedLaterAsAGap() throws IOException {
+        Path middle = written.timeline(0, 100, 10).get(4);
+        written.backup(0, 100);
+        Files.write(middle, Arrays.copyOf(Files.readAllBytes(middle), (int) Files.size(middle) - 1));
+
+        assertThat(written.index().window().last().orElseThrow().to()).isEqualTo(at(240));
+    }
+
+    @Test
     void deletesAnEndedLogOnlyAfterANewerBackup() throws IOException {
         written.timeline(0, 100, 3);
         written.backup(0, 100);
@@ -244,7 +273,7 @@ class LogIndexTest {
 
         written.backup(8000, 900);
         LogRetention later = LogRetention.plan(written.index(), at(9000), Duration.ofMinutes(1));
-        assertThat(later.expired()).hasSize(3);
+        assertThat(later.preview(written.log).segments()).isEqualTo(3);
         assertThat(later.bases()).isEmpty();
     }
 

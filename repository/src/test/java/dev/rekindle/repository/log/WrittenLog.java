@@ -93,8 +93,17 @@ final class WrittenLog {
     /** Stores a manifest and an object of the size that it names. */
     ObjectKey backup(long second, long revision) throws IOException {
         BackupKeys keys = BackupKeys.named(ObjectPrefix.ROOT, "etcd", at(second));
+        Files.setLastModifiedTime(Files.writeString(store.path(keys.object()), "x"), FileTime.from(at(second)));
+        Files.setLastModifiedTime(
+                Files.write(store.path(keys.manifest()), manifest(keys, at(second), revision)),
+                FileTime.from(at(second)));
+        return keys.object();
+    }
+
+    /** Returns the manifest of a backup of one byte. */
+    static byte[] manifest(BackupKeys keys, Instant time, long revision) {
         var none = OptionalLong.empty();
-        var manifest = new Manifest(
+        return ManifestJson.write(new Manifest(
                 Manifest.FORMAT,
                 new Manifest.StoredBytes(keys.object().value(), "1", 1, "0".repeat(64), Optional.empty()),
                 new Manifest.Content(
@@ -116,12 +125,8 @@ final class WrittenLog {
                         0),
                 new Manifest.Source("cafe", "1", "m", "e", "3.6.0", 1, "agreed", List.of()),
                 Manifest.Subject.NONE,
-                new Manifest.Times(at(second), at(second), 0),
-                new Manifest.Tool("rekindle", "test"));
-        Files.setLastModifiedTime(Files.writeString(store.path(keys.object()), "x"), FileTime.from(at(second)));
-        Files.setLastModifiedTime(
-                Files.write(store.path(keys.manifest()), ManifestJson.write(manifest)), FileTime.from(at(second)));
-        return keys.object();
+                new Manifest.Times(time, time, 0),
+                new Manifest.Tool("rekindle", "test")));
     }
 
     LogIndex index() throws IOException {

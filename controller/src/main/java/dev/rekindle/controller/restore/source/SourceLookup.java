@@ -32,7 +32,7 @@ import dev.rekindle.repository.catalogue.SuspectMark;
 import dev.rekindle.repository.history.History;
 import dev.rekindle.repository.history.Observation;
 import dev.rekindle.repository.log.ChangeLog;
-import dev.rekindle.repository.log.LogOutline;
+import dev.rekindle.repository.log.LogIndex;
 import dev.rekindle.repository.log.RestorableRun;
 import dev.rekindle.repository.select.Candidate;
 import dev.rekindle.repository.select.Chosen;
@@ -246,7 +246,7 @@ final class SourceLookup {
                     open.store(), Listing.all(open.store(), BackupKeys.historyOf(directory)), open.verifier());
             records.addAll(stored.records());
             stored.ignored().stream().limit(1).forEach(one -> warnings.add("ignored history records, such as " + one));
-            timelines = LogOutline.read(new ChangeLog(open.store(), directory, open.verifier(), List.of()));
+            timelines = LogIndex.outline(new ChangeLog(open.store(), directory, open.verifier(), List.of()));
         } catch (ProblemException | IOException e) {
             // The restore of an EtcdBackup needs no right to list, but it waits for its turn.
             ProblemException problem = Problems.of(e, Reason.OBJECT_NOT_FOUND);
