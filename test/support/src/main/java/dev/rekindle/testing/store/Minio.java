@@ -15,6 +15,7 @@ import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.time.Duration;
 
 /**
  * Starts a single-drive MinIO, which has every S3 feature that backups use. It is licensed under the AGPL; only tests
@@ -77,7 +78,12 @@ public final class Minio {
 
     /** Returns the owner's permissions for 15 minutes, the minimum session length. */
     public static SessionKeys shortLivedKeys(S3Server minio) {
-        return assumeRole(minio, "DurationSeconds=900");
+        return shortLivedKeys(minio, Duration.ofMinutes(15));
+    }
+
+    /** The same with another lifetime. */
+    public static SessionKeys shortLivedKeys(S3Server minio, Duration life) {
+        return assumeRole(minio, "DurationSeconds=" + life.toSeconds());
     }
 
     private static SessionKeys assumeRole(S3Server minio, String parameters) {
