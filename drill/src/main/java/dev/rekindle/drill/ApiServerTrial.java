@@ -104,10 +104,9 @@ record ApiServerTrial(Path program, FileArchive files, ControlPlane plane, NodeR
                     ((ObjectNode) kms).put("endpoint", "unix://" + node.resolve(onNode));
                 }
             }
-            flags.put(
-                    "encryption-provider-config",
-                    Files.writeString(dir.resolve("encryption.json"), config.toString())
-                            .toString());
+            Path file = dir.resolve("encryption.json");
+            DurableFiles.write(file, config.toString().getBytes(StandardCharsets.UTF_8), DurableFiles.PRIVATE);
+            flags.put("encryption-provider-config", file.toString());
         }
         return flags;
     }

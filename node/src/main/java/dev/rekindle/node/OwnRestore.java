@@ -1,6 +1,7 @@
 package dev.rekindle.node;
 
 import dev.rekindle.bbolt.BboltFile;
+import dev.rekindle.common.files.LocalFiles;
 import dev.rekindle.common.text.ShellWord;
 import dev.rekindle.localize.disk.DiskFile;
 import dev.rekindle.localize.disk.PosixDisk;
@@ -20,8 +21,10 @@ import dev.rekindle.source.failure.CommandFailedException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -50,6 +53,10 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
                     "name another directory with --write-to");
         }
         Path staged = DurableFiles.privateDirectory(directory).resolve(".rekindle-snapshot");
+        var disk = new PosixDisk();
+        // It may have existed.
+        disk.setMode(directory, 0700);
+        boolean isWritten = false;
         try {
             selected.build(staged).result().notes().forEach(note -> user.note("note: " + note));
             FileArchive files = files(distribution);
@@ -72,6 +79,7 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
                                     + word(publish(staged, "snapshot.db")));
                 case KUBEADM, KUBESPRAY -> kubespray(staged, files);
             };
+            isWritten = true;
             return new NodeOutcome(
                     NodeOutcome.Result.WRITTEN,
                     "written for " + distribution + "; nothing is restored yet",
@@ -81,8 +89,12 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
                                     Stream.of("Delete " + directory + " afterwards: it has the cluster's Secrets."))
                             .toList());
         } finally {
-            Files.deleteIfExists(staged);
-            boolean _ = new PosixDisk().deleteIfEmpty(directory);
+            if (!isWritten) {
+                for (String name : disk.list(directory)) {
+                    disk.deleteTree(directory.resolve(name));
+                }
+                boolean _ = disk.deleteIfEmpty(directory);
+            }
         }
     }
 
@@ -141,11 +153,11 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
                 token.isPresent()
                         ? "On a new machine, first put back its configuration: cp -a "
                                 + word(unpacked.resolve("etc/rancher")) + " /etc/"
-                        : "The backup lacks the token. On a new machine, add --token with the old one.");
+                        : "The backup lacks the token. On a new machine, add --token-file with a file that has the old one.");
         steps.add("Stop every server: systemctl stop " + unit);
         steps.add("Here: " + name + " server --cluster-reset --etcd-s3=false --cluster-reset-restore-path="
                 + word(publish(staged, "snapshot.db"))
-                + token.map(path -> " --token=\"$(cat " + word(new NodeRoot(unpacked).resolve(path)) + ")\"")
+                + token.map(path -> " --token-file=" + word(new NodeRoot(unpacked).resolve(path)))
                         .orElse("") + " && systemctl start " + unit);
         steps.add("On each other server, move server/db in its data directory aside, then: systemctl start " + unit);
         return steps;
@@ -168,7 +180,14 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
     private List<String> k0s(Path staged, FileArchive files) throws IOException {
         Path temporary = directory.resolve(".rekindle-archive");
         files.renamed(path -> path.equals("/etc/k0s/k0s.yaml") ? Optional.of("/k0s.yaml") : below(K0S_DATA, path))
-                .writeTo(Files.newOutputStream(temporary), Map.of("etcd-snapshot.db", staged));
+                .writeTo(
+                        Channels.newOutputStream(LocalFiles.open(
+                                temporary,
+                                LocalFiles.PRIVATE,
+                                StandardOpenOption.CREATE_NEW,
+                                StandardOpenOption.WRITE)),
+                        Map.of("etcd-snapshot.db", staged));
+        Files.delete(staged);
         List<String> steps = new ArrayList<>();
         FileArchive others = files.renamed(path -> Optional.of(path).filter(_ -> !path.startsWith(K0S_DATA + "/")));
         if (!others.entries().isEmpty()) {
@@ -187,14 +206,12 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
     }
 
     private Path unpack(FileArchive files) throws IOException {
-        files.unpack(new NodeRoot(directory.resolve("files")));
+        files.unpack(new NodeRoot(DurableFiles.privateDirectory(directory.resolve("files"))));
         return directory.resolve("files");
     }
 
     private Path publish(Path staged, String name) throws IOException {
-        var disk = new PosixDisk();
-        disk.setMode(staged, DurableFiles.PRIVATE);
-        try (DiskFile file = disk.open(staged)) {
+        try (DiskFile file = new PosixDisk().open(staged)) {
             file.sync();
         }
         DurableFiles.rename(staged, directory.resolve(name));

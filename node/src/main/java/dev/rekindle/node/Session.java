@@ -1,5 +1,6 @@
 package dev.rekindle.node;
 
+import dev.rekindle.node.controlplane.DurableFiles;
 import dev.rekindle.node.controlplane.LocalEtcd;
 import dev.rekindle.node.controlplane.NodeRoot;
 import dev.rekindle.node.controlplane.StaticPod;
@@ -72,6 +73,7 @@ record Session(NodeRoot root, NodeState state, NodeUser user, Duration timeout, 
     /** Runs a program of the node. Its output goes to a private file, because kubeadm prints tokens. */
     void run(String name, String... arguments) throws IOException, CommandFailedException, InterruptedException {
         Path log = state.directory().resolve(name + ".log");
+        DurableFiles.write(log, new byte[0], DurableFiles.PRIVATE);
         List<String> command = Stream.concat(Stream.of(program(name).toString()), Stream.of(arguments))
                 .toList();
         Process process = new ProcessBuilder(command)

@@ -24,8 +24,10 @@ public final class DurableFiles {
         try (DiskFile created = new PosixDisk().create(temporary, mode)) {
             created.write(ByteBuffer.wrap(content), 0);
             created.sync();
+            rename(temporary, file);
+        } finally {
+            Files.deleteIfExists(temporary);
         }
-        rename(temporary, file);
     }
 
     /** Renames within a directory, replacing the target. */

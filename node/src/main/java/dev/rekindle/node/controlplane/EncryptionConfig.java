@@ -79,7 +79,7 @@ public final class EncryptionConfig {
     /** Returns the path of a configuration among a node's files. */
     public static Optional<String> fileIn(FileArchive files) {
         return files.entries().keySet().stream()
-                .filter(name -> !in(files.renamed(path -> Optional.of(path).filter(name::equals)))
+                .filter(name -> !in(new FileArchive(files.entries().subMap(name, name + "\0")))
                         .secrets
                         .isEmpty())
                 .findFirst();

@@ -16,6 +16,7 @@ import java.security.cert.CertificateException;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,15 +34,27 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Files of a node, in memory. As bytes they are a gzipped tar archive that {@code tar -C /} unpacks. It has no times and
  * no owners, so the same files give the same bytes.
  *
  * @param entries by absolute path
+ * @param directories the modes of the directories above them, which may be all that protects a key
  */
-public record FileArchive(SortedMap<String, Entry> entries) {
+public record FileArchive(SortedMap<String, Entry> entries, Map<String, Integer> directories) {
     private static final int TYPE_FILE = 0100000;
+    /** Earlier releases stored this for every directory. */
+    private static final int DEFAULT_DIRECTORY_MODE = 0755;
+
+    private static final int MAX_DEPTH = 64;
+    /** Holds the longest path and link target of Linux. */
+    private static final int MAX_HEADER_BYTES = 16 << 10;
+
+    public FileArchive(SortedMap<String, Entry> entries) {
+        this(entries, Map.of());
+    }
 
     /**
      * A regular file or a symbolic link.
@@ -96,26 +109,54 @@ public record FileArchive(SortedMap<String, Entry> entries) {
                 .removeAll(entries.keySet().stream()
                         .filter(name -> isBelowEntry(entries, name))
                         .toList());
-        return new FileArchive(entries);
+        Map<String, Integer> directories = new HashMap<>();
+        for (String name : entries.keySet()) {
+            // A backup fails on a name that a restore would refuse.
+            for (String parent : parents(normalize(name))) {
+                directories.put(parent, modeOf(root.resolve(parent)) & 01777);
+            }
+        }
+        return new FileArchive(entries, directories);
+    }
+
+    /** Follows a link. */
+    private static int modeOf(Path directory) throws IOException {
+        return (int) Files.getAttribute(directory, "unix:mode") & 07777;
+    }
+
+    /** Returns the directories above a name, from the top and without the root. */
+    private static List<String> parents(String name) {
+        return IntStream.range(1, name.length())
+                .filter(end -> name.charAt(end) == '/')
+                .mapToObj(end -> name.substring(0, end))
+                .toList();
+    }
+
+    private int savedMode(String directory) {
+        return directories.getOrDefault(directory, DEFAULT_DIRECTORY_MODE);
     }
 
     private static boolean isBelowEntry(Map<String, Entry> entries, String name) {
-        return IntStream.range(1, name.length())
-                .anyMatch(end -> name.charAt(end) == '/' && entries.containsKey(name.substring(0, end)));
+        return parents(name).stream().anyMatch(entries::containsKey);
     }
 
     /** Parses an archive. It refuses names that would lead out of the directory in which it is unpacked. */
     public static FileArchive parse(byte[] archive) throws IOException {
         SortedMap<String, Entry> entries = new TreeMap<>();
+        Map<String, Integer> directories = new HashMap<>();
         int left = FilesScan.MAX_BYTES;
-        try (var tar = new TarArchiveInputStream(new GZIPInputStream(new ByteArrayInputStream(archive)), "UTF-8")) {
-            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+        try (var unzipped = new HeaderLimit(archive);
+                var tar = new TarArchiveInputStream(unzipped, "UTF-8")) {
+            for (TarArchiveEntry entry = unzipped.next(tar); entry != null; entry = unzipped.next(tar)) {
                 byte[] content = tar.readNBytes(Math.max(left, 0) + 1);
-                left -= content.length + TarConstants.DEFAULT_RCDSIZE;
+                int names = entry.getName().length() + entry.getLinkName().length();
+                left -= content.length + Math.max(names, TarConstants.DEFAULT_RCDSIZE);
                 if (left < 0) {
                     throw new IOException("the control plane's files unpack to more than 32 MiB; use another backup");
                 }
-                if (!entry.isDirectory()) {
+                if (entry.isDirectory()) {
+                    directories.put(normalize(entry.getName()), entry.getMode() & 01777);
+                } else {
                     entries.put(
                             normalize(entry.getName()),
                             new Entry(
@@ -124,6 +165,9 @@ public record FileArchive(SortedMap<String, Entry> entries) {
                                     entry.isSymbolicLink() ? entry.getLinkName() : ""));
                 }
             }
+        } catch (RuntimeException e) {
+            // The library reports some damage like this.
+            throw new IOException("the control plane's files are not a valid tar archive; use another backup", e);
         }
         for (String name : entries.keySet()) {
             if (name.equals("/") || isBelowEntry(entries, name)) {
@@ -131,11 +175,46 @@ public record FileArchive(SortedMap<String, Entry> entries) {
                         "the control plane's files have " + name + " below a link or a file; use another backup");
             }
         }
-        return new FileArchive(entries);
+        return new FileArchive(entries, directories);
+    }
+
+    /** The library holds extended headers in memory at any size, and recurses for each one that follows another. */
+    private static final class HeaderLimit extends GZIPInputStream {
+        private long left;
+
+        HeaderLimit(byte[] archive) throws IOException {
+            super(new ByteArrayInputStream(archive));
+        }
+
+        @Nullable TarArchiveEntry next(TarArchiveInputStream tar) throws IOException {
+            left = MAX_HEADER_BYTES;
+            TarArchiveEntry entry = tar.getNextEntry();
+            left = Long.MAX_VALUE;
+            // Global headers would pile up from one entry to the next.
+            if (entry != null
+                    && (entry.isSparse()
+                            || !entry.getExtraPaxHeaders().isEmpty()
+                            || (entry.getName() + entry.getLinkName()).contains("\0"))) {
+                throw new IOException(
+                        "the control plane's files have a tar header that no backup writes; use another backup");
+            }
+            return entry;
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+            int count = super.read(target, offset, length);
+            left -= Math.max(count, 0);
+            if (left < 0) {
+                throw new IOException(
+                        "the control plane's files have a tar header of more than 16 KiB; use another backup");
+            }
+            return count;
+        }
     }
 
     /** These are a Linux node's paths, which {@link Path} would rewrite or refuse on Windows. */
-    private static String normalize(String name) {
+    private static String normalize(String name) throws IOException {
         var segments = new ArrayDeque<String>();
         for (String segment : name.split("/", -1)) {
             switch (segment) {
@@ -143,6 +222,10 @@ public record FileArchive(SortedMap<String, Entry> entries) {
                 case ".." -> segments.pollLast();
                 default -> segments.add(segment);
             }
+        }
+        if (segments.size() > MAX_DEPTH) {
+            throw new IOException("the control plane's files have a path of more than " + MAX_DEPTH + " levels below /"
+                    + segments.getFirst() + "; move it away on the node, and take another backup");
         }
         return "/" + String.join("/", segments);
     }
@@ -158,13 +241,13 @@ public record FileArchive(SortedMap<String, Entry> entries) {
         try (var tar = new TarArchiveOutputStream(new GZIPOutputStream(out), "UTF-8")) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
             tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
-            Set<String> directories = new HashSet<>();
+            Set<String> written = new HashSet<>();
             for (var named : entries.entrySet()) {
                 String name = named.getKey().substring(1);
                 // k0s unpacks no file whose directory has no entry.
-                for (int slash = name.indexOf('/'); slash >= 0; slash = name.indexOf('/', slash + 1)) {
-                    if (directories.add(name.substring(0, slash))) {
-                        start(tar, new TarArchiveEntry(name.substring(0, slash + 1)), 0755, 0);
+                for (String parent : parents(named.getKey())) {
+                    if (written.add(parent)) {
+                        start(tar, new TarArchiveEntry(parent.substring(1) + "/"), savedMode(parent), 0);
                         tar.closeArchiveEntry();
                     }
                 }
@@ -197,16 +280,27 @@ public record FileArchive(SortedMap<String, Entry> entries) {
         tar.putArchiveEntry(header);
     }
 
-    /** Returns the entries that get a new path. */
+    /** Returns the entries that get a new path. The directories above each keep their modes, counted from the entry. */
     public FileArchive renamed(Function<String, Optional<String>> newPath) {
         SortedMap<String, Entry> kept = new TreeMap<>();
-        entries.forEach((name, entry) -> newPath.apply(name).ifPresent(path -> kept.put(path, entry)));
-        return new FileArchive(kept);
+        Map<String, Integer> modes = new HashMap<>();
+        entries.forEach((name, entry) -> newPath.apply(name).ifPresent(path -> {
+            kept.put(path, entry);
+            List<String> from = parents(name).reversed();
+            List<String> to = parents(path).reversed();
+            for (int i = 0; i < Math.min(from.size(), to.size()); i++) {
+                modes.put(to.get(i), savedMode(from.get(i)));
+            }
+        }));
+        return new FileArchive(kept, modes);
     }
 
     /** Writes the files below a root, replacing those that exist. */
     public void unpack(NodeRoot root) throws IOException {
         for (var named : entries.entrySet()) {
+            for (String parent : parents(named.getKey())) {
+                restrict(root.resolve(parent), savedMode(parent));
+            }
             Path path = root.resolve(named.getKey());
             Entry entry = named.getValue();
             if (entry.link().isEmpty()) {
@@ -217,6 +311,14 @@ public record FileArchive(SortedMap<String, Entry> entries) {
                 Files.createSymbolicLink(
                         path, entry.link().startsWith("/") ? root.resolve(entry.link()) : Path.of(entry.link()));
             }
+        }
+    }
+
+    /** Creates a directory if needed, and closes it to those who could not read the saved one. It opens none. */
+    private static void restrict(Path directory, int saved) throws IOException {
+        int mode = modeOf(Files.createDirectories(directory));
+        if ((mode & ~saved & 055) != 0) {
+            new PosixDisk().setMode(directory, mode & (saved | 07700));
         }
     }
 

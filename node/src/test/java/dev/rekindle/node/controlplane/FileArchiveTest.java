@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,11 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.zip.GZIPOutputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +46,90 @@ class FileArchiveTest {
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         Files.setLastModifiedTime(node.resolve("/etc/kubernetes/ssl/ca.key"), FileTime.fromMillis(1));
         assertThat(FileArchive.read(node, paths, _ -> false).toBytes()).isEqualTo(bytes);
+    }
+
+    @Test
+    void keepsAKeyBehindItsDirectory() throws IOException {
+        var node = new NodeRoot(directory.resolve("node"));
+        for (String name : List.of("/srv/closed/pki/ca.key", "/srv/existing/sa.key")) {
+            DurableFiles.write(node.resolve(name), new byte[] {1}, 0644);
+        }
+        setMode(node.resolve("/srv/closed"), 0700);
+        setMode(node.resolve("/srv/existing"), 0750);
+        var other = new NodeRoot(directory.resolve("other"));
+        setMode(Files.createDirectories(other.resolve("/existing")), 0755);
+
+        byte[] saved = FileArchive.read(node, List.of("/srv/closed/pki/ca.key", "/srv/existing"), _ -> false)
+                .toBytes();
+        byte[] moved = FileArchive.parse(saved)
+                .renamed(name -> Optional.of(name.substring("/srv".length())))
+                .toBytes();
+        FileArchive.parse(moved).unpack(other);
+
+        assertThat(mode(other.resolve("/closed"))).isEqualTo("700");
+        assertThat(mode(other.resolve("/existing"))).isEqualTo("750");
+    }
+
+    @Test
+    void leavesDirectoriesAloneIfTheirModesWereNotSaved() throws IOException {
+        var root = new NodeRoot(directory);
+        setMode(Files.createDirectory(root.resolve("/tmp")), 01777);
+        setMode(Files.createDirectory(root.resolve("/root")), 0700);
+
+        FileArchive.parse(archive("/tmp/a", "/root/b")).unpack(root);
+
+        assertThat(mode(root.resolve("/tmp"))).isEqualTo("1777");
+        assertThat(mode(root.resolve("/root"))).isEqualTo("700");
+    }
+
+    @Test
+    void leavesNoKeyAfterAFailedWrite() throws IOException {
+        Files.createDirectories(directory.resolve("ca.key/in-the-way"));
+
+        assertThatThrownBy(() -> FileArchive.parse(archive("/ca.key")).unpack(new NodeRoot(directory)))
+                .isInstanceOf(IOException.class);
+
+        assertThat(directory.toFile().list()).containsExactly("ca.key");
+    }
+
+    @Test
+    void limitsHeadersAndDepth() throws IOException {
+        String longest = ("/" + "a".repeat(62)).repeat(64);
+        assertThat(FileArchive.parse(archive(longest)).entries()).containsOnlyKeys(longest);
+
+        assertThatThrownBy(() -> FileArchive.parse(archive("/" + "a".repeat(16 << 10))))
+                .hasMessageContaining("16 KiB");
+        assertThatThrownBy(() -> FileArchive.parse(archive("/a".repeat(65)))).hasMessageContaining("64 levels");
+    }
+
+    @Test
+    void refusesAChainOfHeaders() throws IOException {
+        var header = new byte[TarConstants.DEFAULT_RCDSIZE];
+        new TarArchiveEntry("pax", TarConstants.LF_PAX_EXTENDED_HEADER_LC).writeEntryHeader(header);
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(bytes)) {
+            for (int i = 0; i < 20_000; i++) {
+                out.write(header);
+            }
+        }
+
+        assertThatThrownBy(() -> FileArchive.parse(bytes.toByteArray())).isInstanceOf(IOException.class);
+    }
+
+    private static byte[] archive(String... names) throws IOException {
+        var entries = new TreeMap<String, FileArchive.Entry>();
+        for (String name : names) {
+            entries.put(name, new FileArchive.Entry(ByteString.copyFromUtf8("x"), 0644, ""));
+        }
+        return new FileArchive(entries).toBytes();
+    }
+
+    private static void setMode(Path path, int mode) throws IOException {
+        Files.setAttribute(path, "unix:mode", mode);
+    }
+
+    private static String mode(Path path) throws IOException {
+        return Integer.toOctalString((int) Files.getAttribute(path, "unix:mode") & 07777);
     }
 
     @Test
