@@ -73,7 +73,7 @@ record RestoreCompletion(Session session) {
             try (BackupSource backups = BackupSource.open(session.root(), journal.request(), session.user())) {
 
                 try (var _ = new SnapshotServer(
-                        probe.clientEndpoint(ticket.first()), etcd.peerTls(), ticket, snapshot(journal, backups))) {
+                        probe.clientEndpoint(ticket.first()), etcd, ticket, snapshot(journal, backups))) {
                     session.user()
                             .note("this node is restored. Leave this command running, and run this on "
                                     + Peer.names(others) + ":");

@@ -2,12 +2,13 @@ package dev.rekindle.node;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import dev.rekindle.etcd.Endpoint;
-import dev.rekindle.etcd.TlsFiles;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.SnapshotStream;
+import dev.rekindle.node.controlplane.LocalEtcd;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -18,17 +19,23 @@ import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ReadableByteChannel;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.stream.Stream;
+import javax.naming.InvalidNameException;
 import javax.net.ssl.SSLParameters;
 
 /**
  * Gives the first node's snapshot to the other members. It listens on the client port of the stopped etcd, which
- * firewalls leave open, and requires a certificate that etcd's peer port would accept.
+ * firewalls leave open, and requires a member's certificate that etcd's peer flags allow.
  */
 final class SnapshotServer implements AutoCloseable {
     static final String TICKET_PATH = "/rekindle/restore";
@@ -47,9 +54,9 @@ final class SnapshotServer implements AutoCloseable {
         InputStream open() throws IOException;
     }
 
-    SnapshotServer(Endpoint endpoint, TlsFiles tls, JoinTicket ticket, Opener snapshot) throws IOException {
+    SnapshotServer(Endpoint endpoint, LocalEtcd etcd, JoinTicket ticket, Opener snapshot) throws IOException {
         server = HttpsServer.create(new InetSocketAddress(endpoint.host(), endpoint.port()), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(tls.context()) {
+        server.setHttpsConfigurator(new HttpsConfigurator(etcd.peerTls().context()) {
             @Override
             public void configure(HttpsParameters connection) {
                 SSLParameters parameters = getSSLContext().getDefaultSSLParameters();
@@ -60,12 +67,39 @@ final class SnapshotServer implements AutoCloseable {
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext(TICKET_PATH, exchange -> {
             try (exchange) {
-                exchange.getResponseHeaders().set(TICKET_HEADER, ticket.encode());
-                exchange.sendResponseHeaders(200, -1);
+                // A node that is no member must see the ticket too, or it could begin a second restore.
+                if (admits(exchange, etcd, Optional.empty())) {
+                    exchange.getResponseHeaders().set(TICKET_HEADER, ticket.encode());
+                    exchange.sendResponseHeaders(200, -1);
+                }
             }
         });
-        server.createContext(SNAPSHOT_PATH, exchange -> send(exchange, ticket.size(), snapshot));
+        server.createContext(SNAPSHOT_PATH, exchange -> {
+            if (admits(exchange, etcd, Optional.of(ticket.members()))) {
+                send(exchange, ticket.size(), snapshot);
+            }
+        });
         server.start();
+    }
+
+    /** Answers the request if it is refused. */
+    private static boolean admits(HttpExchange exchange, LocalEtcd etcd, Optional<List<Peer>> members)
+            throws IOException {
+        try {
+            var check = new PeerCheck(
+                    Stream.of(((HttpsExchange) exchange).getSSLSession().getPeerCertificates())
+                            .map(X509Certificate.class::cast)
+                            .toList());
+            if (check.isAllowedBy(etcd) && (members.isEmpty() || check.isOfAny(members.get()))) {
+                return true;
+            }
+        } catch (IOException | GeneralSecurityException | InvalidNameException _) {
+            // etcd also refuses what it cannot check.
+        }
+        try (exchange) {
+            exchange.sendResponseHeaders(403, -1);
+        }
+        return false;
     }
 
     private void send(HttpExchange exchange, long size, Opener snapshot) throws IOException {
@@ -106,7 +140,10 @@ final class SnapshotServer implements AutoCloseable {
             ReadableByteChannel body = Channels.newChannel(response.body());
             if (response.statusCode() != 200) {
                 body.close();
-                throw new IOException(first + " no longer serves the snapshot; run this command again");
+                throw new IOException(first
+                        + (response.statusCode() == 403
+                                ? " refuses this node's peer certificate; it must name the host of a member's peer URL, and pass that node's --peer-cert-allowed-cn, --peer-cert-allowed-hostname and --peer-crl-file"
+                                : " no longer serves the snapshot; run this command again"));
             }
             return new SnapshotStream() {
                 @Override

@@ -153,6 +153,31 @@ public final class TestCa {
                         own.getPrivate().getEncoded()));
     }
 
+    /** Writes a revocation list with one certificate, in DER as etcd reads it. */
+    public void revoke(PemPair revoked, Path file) throws IOException, GeneralSecurityException {
+        var issued = (X509Certificate) CertificateFactory.getInstance("X.509")
+                .generateCertificate(new ByteArrayInputStream(Files.readAllBytes(revoked.certificate())));
+        byte[] algorithm = Der.sequence(Der.objectIdentifier(ECDSA_WITH_SHA256));
+        byte[] now = Der.time(Instant.now());
+        Files.write(
+                file,
+                signed(
+                        Der.sequence(
+                                Der.integer(BigInteger.ONE), // v2
+                                algorithm,
+                                distinguishedName(name, List.of()),
+                                now,
+                                Der.sequence(Der.sequence(Der.integer(issued.getSerialNumber()), now))),
+                        algorithm));
+    }
+
+    private byte[] signed(byte[] body, byte[] algorithm) throws GeneralSecurityException {
+        Signature signature = Signature.getInstance("SHA256withECDSA");
+        signature.initSign(keys.getPrivate());
+        signature.update(body);
+        return Der.sequence(body, algorithm, Der.bits(signature.sign()));
+    }
+
     private X509Certificate sign(byte[] subject, PublicKey subjectKey, Validity validity, byte[] extensions) {
         byte[] algorithm = Der.sequence(Der.objectIdentifier(ECDSA_WITH_SHA256));
         byte[] body = Der.sequence(
@@ -165,10 +190,7 @@ public final class TestCa {
                 subjectKey.getEncoded(),
                 Der.explicit(3, extensions));
         try {
-            Signature signature = Signature.getInstance("SHA256withECDSA");
-            signature.initSign(keys.getPrivate());
-            signature.update(body);
-            byte[] whole = Der.sequence(body, algorithm, Der.bits(signature.sign()));
+            byte[] whole = signed(body, algorithm);
             return (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(whole));
         } catch (GeneralSecurityException e) {
