@@ -12,10 +12,12 @@ import dev.rekindle.localize.materialize.RestoredDatabase;
 import dev.rekindle.localize.materialize.RevisionBump;
 import dev.rekindle.node.controlplane.Distribution;
 import dev.rekindle.node.controlplane.DurableFiles;
+import dev.rekindle.node.controlplane.EncryptionConfig;
 import dev.rekindle.node.controlplane.FileArchive;
 import dev.rekindle.node.controlplane.NodeRoot;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.select.Chosen;
+import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.source.SelectedSnapshot;
 import dev.rekindle.source.failure.CommandFailedException;
 import java.io.IOException;
@@ -63,6 +65,9 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
             List<String> plan = new ArrayList<>(List.of("Write " + selected.describe() + ", which is verified, to "
                     + directory + " for the restore of " + distribution + "."));
             plan.addAll(BackupSource.warnings(selected));
+            try (SnapshotFile file = SnapshotFile.open(staged)) {
+                UnfinishedRestores.warning(file, EncryptionConfig.in(files)).ifPresent(plan::add);
+            }
             if (!user.confirms(plan, NodeUser.Consent.NONE)) {
                 return NodeOutcome.DRY_RUN;
             }

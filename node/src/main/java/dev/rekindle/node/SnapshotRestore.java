@@ -184,9 +184,10 @@ record SnapshotRestore(
         var content = new Content.FromSnapshot(
                 source, ticket.planFor(machine.self()), acceptance, OptionalLong.of(ticket.bump()));
         boolean replaced = new MemberReplacer(session, machine, journal).replace(content, database -> {
-            List<String> checked;
+            List<String> checked = new ArrayList<>();
             try (var snapshot = new StagedSnapshot(database, machine.etcd().root())) {
-                checked = snapshot.requireFit(saved);
+                checked.addAll(snapshot.requireFit(saved));
+                snapshot.unfinishedRestores().ifPresent(checked::add);
                 if (machine.kind() == Machine.Kind.NEW_ADDRESS) {
                     new EmptyMachine(session).prepareInit(machine, snapshot);
                 }

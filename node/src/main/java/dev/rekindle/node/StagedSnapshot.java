@@ -52,6 +52,11 @@ final class StagedSnapshot implements AutoCloseable {
                 : List.of(requireCa(ca.get(), saved) + " " + requireKeys());
     }
 
+    /** Returns the line of a plan that names the operator's unfinished restores. */
+    Optional<String> unfinishedRestores() throws IOException {
+        return UnfinishedRestores.warning(file, encryption);
+    }
+
     private static Optional<String> caOf(NodeRoot root) throws IOException {
         return StaticPod.find(root, StaticPod.API_SERVER).flatMap(pod -> pod.file("client-ca-file"));
     }

@@ -61,7 +61,7 @@ public record RecoveryFile(
                 .put("format", FORMAT)
                 .put(
                         "note",
-                        "This file decrypts every backup, and so opens the cluster. Keep it secret and outside the cluster, with the store's credentials. Run the command as root on a control-plane node.")
+                        "This file decrypts every backup, and so opens the cluster. With write access to the store it can also forge backups, because the signing key may be in this file or in a backup: if it leaks, replace the signing key too. Keep it secret and outside the cluster, with the store's credentials. Run the command as root on a control-plane node.")
                 .put("command", command(fileName))
                 .put("location", location)
                 .put("decryptKeys", JsonArray.ofStrings(decryptKeys))

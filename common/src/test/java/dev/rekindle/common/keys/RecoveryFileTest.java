@@ -24,7 +24,7 @@ class RecoveryFileTest {
         assertThatThrownBy(() -> KeyFileWriter.create(file, "", "rw-------"))
                 .isInstanceOf(FileAlreadyExistsException.class);
         assertThat(RecoveryFile.read(file)).isEqualTo(recovery);
-        assertThat(file).content().contains(recovery.location());
+        assertThat(file).content().contains(recovery.location(), "forge backups", "replace the signing key");
     }
 
     @ParameterizedTest
