@@ -111,7 +111,7 @@ record ApiServerTrial(Path program, FileArchive files, ControlPlane plane, NodeR
         return flags;
     }
 
-    private static void awaitReady(Process process, ApiServerCheck api, Path log)
+    private void awaitReady(Process process, ApiServerCheck api, Path log)
             throws IOException, InterruptedException, CheckFailedException {
         long start = System.nanoTime();
         while (!process.waitFor(POLL_INTERVAL)) {
@@ -141,7 +141,7 @@ record ApiServerTrial(Path program, FileArchive files, ControlPlane plane, NodeR
         return new String(Files.readAllBytes(log), StandardCharsets.UTF_8).lines();
     }
 
-    private static List<Fact> read(ApiServerCheck api) throws IOException, InterruptedException, CheckFailedException {
+    private List<Fact> read(ApiServerCheck api) throws IOException, InterruptedException, CheckFailedException {
         try {
             return List.of(
                     new Fact("Secrets read", ReportNumbers.count(api.readSecrets())),
@@ -154,8 +154,15 @@ record ApiServerTrial(Path program, FileArchive files, ControlPlane plane, NodeR
         }
     }
 
-    private static CheckFailedException unreadable() {
+    /** Throws if a KMS has the key, because the backup may then well be valid. */
+    private CheckFailedException unreadable() throws IOException {
+        EncryptionConfig config = EncryptionConfig.in(files);
+        if (plane.encryptionKeys().orElse(List.of()).stream()
+                .anyMatch(key -> key.startsWith("kms:") && config.has(key))) {
+            throw new IOException(
+                    "the API server cannot decrypt the stored objects, whose key is in a KMS; run the drill on a node whose KMS plugin runs and has that key");
+        }
         return new CheckFailedException(
-                "the API server cannot decrypt the stored objects with the backup's EncryptionConfiguration; check that the node's file has every key in use, and that a KMS plugin runs");
+                "the API server cannot decrypt the stored objects with the backup's EncryptionConfiguration; check that the node's file has every key in use");
     }
 }

@@ -165,7 +165,10 @@ public final class TemporaryEtcd implements AutoCloseable {
                     return;
                 }
             } catch (EtcdException notYet) {
-                // etcd listens only after loading its data. Retry until the deadline.
+                // etcd listens only after loading its data, so retry. But a refused login stays refused.
+                if (notYet.kind() == EtcdException.Kind.UNAUTHENTICATED || notYet.kind() == EtcdException.Kind.DENIED) {
+                    throw notYet;
+                }
             }
         }
         throw new IOException(

@@ -19,6 +19,8 @@ import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.Row;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.SnapshotReport;
+import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.ValueLayout;
@@ -69,6 +71,15 @@ public final class UserSnapshotScenario implements DrillScenario, RestoredEtcdCh
     @Override
     public List<DrillStep> steps() {
         List<DrillStep> steps = new ArrayList<>(snapshot.steps(this::scan, this::restore));
+        // Before the restore, and apart from the scan: a missing login says nothing about the snapshot.
+        steps.add(
+                steps.size() - 1,
+                new DrillStep(
+                        "a login is given",
+                        UserSnapshotScenario::refuseWithoutLogin,
+                        DrillStep.When.AFTER_SUCCESS,
+                        () -> options.login().isEmpty()
+                                && report.filter(SnapshotReport::authEnabled).isPresent()));
         // A key that differs says more than a hash that does, so the keys come first.
         int beforeHash = steps.size() + RestoredEtcdChecks.Check.HASH_KV.position();
         steps.addAll(RestoredEtcdChecks.steps(this, options.checks()));
@@ -96,11 +107,14 @@ public final class UserSnapshotScenario implements DrillScenario, RestoredEtcdCh
             snapshot.identify(measurements);
         }
         report = Optional.of(scanned);
-        if (scanned.authEnabled() && options.login().isEmpty()) {
-            throw new CheckFailedException("this snapshot has authentication enabled, so comparing its keys requires"
-                    + " a login; pass --user root");
-        }
         return measurements.identify(scanned);
+    }
+
+    private static List<Fact> refuseWithoutLogin() throws CommandFailedException {
+        throw ErrorReport.usage(
+                        "this snapshot has authentication enabled, so comparing its keys requires a login",
+                        "pass --user root")
+                .asException();
     }
 
     private List<Fact> restore() throws Exception {

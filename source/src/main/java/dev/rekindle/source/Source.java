@@ -24,6 +24,7 @@ import dev.rekindle.repository.verify.FilesScan;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -34,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a {@link Place}. Every program opens its backups here. The store is opened on first use. Not thread-safe. */
 public final class Source implements AutoCloseable {
+    private static final int ENCRYPTION_HEADER_BYTES = 40;
+
     private final Place place;
     private final Caller caller;
     private Optional<StoreUrl> outer = Optional.empty();
@@ -166,6 +169,18 @@ public final class Source implements AutoCloseable {
                             "a point in time selects its own backup",
                             "pass the directory with --from (its URL ends in '/'), or add --replay-increments for etcd-druid")
                     .asException();
+        }
+    }
+
+    /** Returns whether a file is an encrypted backup. It has no magic number, but starts with the length of Tink's header. */
+    public static boolean isEncrypted(Path file) {
+        if (!file.toString().endsWith(".enc") || !Files.isRegularFile(file)) {
+            return false;
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.read() == ENCRYPTION_HEADER_BYTES;
+        } catch (IOException _) {
+            return false; // whoever reads it reports that
         }
     }
 

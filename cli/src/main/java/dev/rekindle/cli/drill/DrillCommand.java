@@ -237,7 +237,7 @@ public final class DrillCommand implements Subcommand {
         if (Files.exists(manifest, LinkOption.NOFOLLOW_LINKS)) {
             console.note("note: the snapshot must match " + manifest + ", which was found next to it");
             recorded = TicketSource.expectations(ManifestJson.read(manifest));
-        } else if (Files.exists(file) && Source.hasManifest(file)) {
+        } else if (Source.isEncrypted(file) || (Files.exists(file) && Source.hasManifest(file))) {
             return Optional.empty();
         }
         boolean packed = Files.isRegularFile(file) && !UnpackedStream.isPlain(file);

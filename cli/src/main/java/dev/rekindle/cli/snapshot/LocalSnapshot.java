@@ -11,6 +11,7 @@ import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.TrailerPolicy;
 import dev.rekindle.snapshot.packed.FileKind;
 import dev.rekindle.snapshot.packed.UnpackedStream;
+import dev.rekindle.source.Source;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import dev.rekindle.source.failure.ErrorReports;
@@ -66,6 +67,9 @@ final class LocalSnapshot {
 
     /** Rejects compressed files, because these commands need random access to pages. */
     private static void requireUnpacked(Path path) throws CommandFailedException {
+        if (Source.isEncrypted(path)) {
+            throw encrypted(path.toString());
+        }
         byte[] start;
         try (InputStream file = Files.newInputStream(path)) {
             start = file.readNBytes(FileKind.BYTES);
@@ -84,6 +88,14 @@ final class LocalSnapshot {
                                     .orElse("unpack it first, with rekindle snapshot build --replay-increments"))
                     .asException();
         }
+    }
+
+    /** Refuses an encrypted backup in a command that takes no key. */
+    static CommandFailedException encrypted(String name) {
+        return ErrorReport.usage(
+                        name + ": is encrypted, and this command takes no key",
+                        "with its manifest beside it, decrypt it first: rekindle snapshot build BACKUP plain.db --decrypt-key FILE")
+                .asException();
     }
 
     private static void requireFile(Path path) throws CommandFailedException, IOException {

@@ -108,6 +108,9 @@ final class SnapshotRestoreCommand implements Subcommand {
         }
         SnapshotSource from = RestoreSource.of(source, proxy, console);
         boolean isFile = !Stores.isHttp(source) && !Pipes.isInput(Path.of(source));
+        if (isFile ? Source.isEncrypted(Path.of(source)) : from.describe().endsWith(".enc")) {
+            throw LocalSnapshot.encrypted(from.describe());
+        }
         if (isFile) {
             Path file = Path.of(source);
             LocalSnapshot.requireNoDirectory(file, "rekindle restore --latest");

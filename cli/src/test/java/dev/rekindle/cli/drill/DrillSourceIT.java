@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code drill} selects, and where it keeps its copy. */
@@ -142,6 +143,49 @@ class DrillSourceIT {
         assertReportsFailure(temp.resolve("missing.db"), 10);
         assertReportsFailure(cut, 20);
         assertReportsFailure(Files.copy(cut, temp.resolve("alone.db.enc")), 20);
+    }
+
+    @Test
+    @Timeout(100)
+    void blamesNoSnapshotForAMissingOrWrongLogin(@EtcdBinary EtcdProcess etcd) {
+        etcd.api().put("/a", "v");
+        etcd.api().auth().enable("secret");
+        backUp(etcd, "locked", "--user=root:secret");
+
+        CommandLineRun missing = drill("--from", backups);
+
+        assertThat(missing.exit()).as(missing.out()).isEqualTo(40);
+        assertThat(missing.json().at("/steps/1/verdict").asText()).isEqualTo("PROVED");
+        assertThat(missing.json().at("/steps/2/message").asText()).contains("--user root");
+        CommandLineRun wrong = drill("--from", backups, "--user=root:wrong");
+        assertThat(wrong.exit()).as(wrong.out()).isEqualTo(10);
+        assertThat(wrong.out()).contains("password").doesNotContain("did not answer");
+        drill("--from", backups, "--user=root:secret").orFail();
+    }
+
+    @Test
+    void blamesNoEncryptedFileForAMissingKey(@EtcdBinary EtcdProcess etcd) throws IOException {
+        for (String name : List.of("a", "b")) {
+            CommandLineRun.of(
+                            "key", "generate", "--private", temp.resolve(name), "--public", temp.resolve(name + ".pub"))
+                    .orFail();
+        }
+        etcd.api().put("/a", "v");
+        CommandLineRun backup = backUp(
+                etcd, "sealed", "--recipient", temp.resolve("a.pub"), "--recipient", temp.resolve("b.pub"), "-o", "json");
+        Path file = backups.resolve(backup.json().path("key").asText());
+
+        assertThat(List.of(
+                        CommandLineRun.of("snapshot", "status", file),
+                        CommandLineRun.of("snapshot", "verify", file),
+                        CommandLineRun.of("snapshot", "ls", file),
+                        CommandLineRun.of("snapshot", "restore", file, "--data-dir", temp.resolve("data")),
+                        drill("--from", file),
+                        drill("--from", Files.copy(file, temp.resolve("alone.db.enc")))))
+                .extracting(CommandLineRun::exit)
+                .containsOnly(40);
+        CommandLineRun.of("snapshot", "build", file, temp.resolve("plain.db"), "--decrypt-key", temp.resolve("a"))
+                .orFail();
     }
 
     private void assertReportsFailure(Path file, int exit) {
