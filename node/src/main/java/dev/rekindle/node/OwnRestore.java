@@ -71,7 +71,7 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
             if (!user.confirms(plan, NodeUser.Consent.NONE)) {
                 return NodeOutcome.DRY_RUN;
             }
-            bumpRevision(staged);
+            bumpRevision(staged).forEach(note -> user.note("note: " + note));
             List<String> commands = switch (distribution) {
                 case K3S -> rancher(staged, files, "k3s", "k3s");
                 case RKE2 -> rancher(staged, files, "rke2", "rke2-server");
@@ -119,8 +119,8 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
         return entry.hasFiles() ? FileArchive.parse(backups.files(entry)) : new FileArchive(new TreeMap<>());
     }
 
-    /** Writes the bump into the snapshot, since most of these restores have none. They check its trailing SHA-256. */
-    private void bumpRevision(Path snapshot) throws IOException {
+    /** Writes the bump into the snapshot, since most of these restores have none. They check its trailing SHA-256. Returns notes. */
+    private List<String> bumpRevision(Path snapshot) throws IOException {
         long revision = chosen().revision();
         long highest = backups.memberships().stream()
                 .mapToLong(ClusterSituation.Membership::revision)
@@ -137,6 +137,7 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
             file.truncate(edit.length());
             file.write(ByteBuffer.wrap(sha256(snapshot)), edit.length());
         }
+        return edit.notes();
     }
 
     private static byte[] sha256(Path file) throws IOException {

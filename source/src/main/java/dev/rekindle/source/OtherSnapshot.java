@@ -60,7 +60,7 @@ final class OtherSnapshot implements SelectedSnapshot {
             SnapshotReport report = copy.scan(ScanOptions.snapshot(), ScanProgress.SILENT);
             long revision = report.bootRevision();
             return new BuiltSnapshot(
-                    new ReplayResult(revision, revision, revision, 0, 0, 0, report),
+                    ReplayResult.unchanged(revision, revision, report),
                     Optional.empty(),
                     flags(),
                     List.of());

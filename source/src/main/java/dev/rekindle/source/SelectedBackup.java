@@ -188,7 +188,7 @@ final class SelectedBackup implements SelectedSnapshot {
                 }
             });
             requireMatch(report);
-            return new ReplayResult(chosen.revision(), chosen.revision(), chosen.highestRevision(), 0, 0, 0, report);
+            return ReplayResult.unchanged(chosen.revision(), chosen.highestRevision(), report);
         } catch (SnapshotCorruptException e) {
             throw ErrorReports.ofSnapshot(url().toString(), e).asException();
         }

@@ -78,7 +78,7 @@ class DruidReplayIT {
         Path out = source.newPath();
         ReplayResult result =
                 SnapshotBuilder.buildFromDruid(full, source.store, ObjectPrefix.ROOT, new RestorePoint.AtEnd(), out);
-        assertThat(result).isEqualTo(new ReplayResult(first + 1, last, last, 5, 0, 1, result.report()));
+        assertThat(result).isEqualTo(new ReplayResult(first + 1, last, last, 5, 0, 1, result.report(), List.of()));
         api.compact(last - 1);
         assertThat(result.report().hashKv().orElseThrow().hash())
                 .isEqualTo(api.maintenance().hashKv(0).hash());

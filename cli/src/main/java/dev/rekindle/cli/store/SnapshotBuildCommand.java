@@ -15,6 +15,7 @@ import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.repository.log.RestorePoint;
 import dev.rekindle.repository.select.Selector;
+import dev.rekindle.snapshot.Alarm;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.source.BuiltSnapshot;
 import dev.rekindle.source.Place;
@@ -103,6 +104,12 @@ public final class SnapshotBuildCommand implements Subcommand {
             Files.move(staged, file);
             new PosixDisk().syncDirectory(directory.toRealPath());
         }
+        // A backup without later changes is written byte for byte, so that its manifest still matches.
+        built.result().report().alarms().stream()
+                .map(Alarm::type)
+                .distinct()
+                .forEach(alarm -> console.note("warning: the backup was taken under the alarm " + alarm
+                        + ". Rekindle's restore clears it; after etcdutl's, run: etcdctl alarm disarm"));
         console.result(new Written(file, built));
     }
 

@@ -86,10 +86,11 @@ public final class RestoredDatabase {
         return restored.finish();
     }
 
-    /** Computes an edit that only bumps the revision, for a snapshot that another tool restores. */
+    /** Computes an edit that only bumps the revision and clears the alarms, for a snapshot that another tool restores. */
     public static DatabaseEdit bump(BboltFile database, RevisionBump bump) throws IOException {
         RestoredDatabase restored = new RestoredDatabase(database);
         restored.putMeta(List.of(), Optional.of(bump));
+        restored.clearAlarms();
         return restored.finish();
     }
 

@@ -5,17 +5,19 @@ import dev.rekindle.bbolt.Bucket;
 import dev.rekindle.bbolt.Cursor;
 import dev.rekindle.repository.log.LogException;
 import dev.rekindle.repository.log.LoggedRevision;
+import dev.rekindle.snapshot.Alarm;
 import dev.rekindle.snapshot.Revision;
 import dev.rekindle.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /**
  * The full snapshot that changes are applied to.
  *
  * @param compaction the last one, finished or not; 0 for none
  */
-record BaseSnapshot(BboltFile file, Bucket rows, long revision, long compaction) {
+record BaseSnapshot(BboltFile file, Bucket rows, long revision, long compaction, List<Alarm> alarms) {
     static BaseSnapshot of(SnapshotFile snapshot) throws IOException {
         return new BaseSnapshot(
                 snapshot.bbolt(),
@@ -27,7 +29,8 @@ record BaseSnapshot(BboltFile file, Bucket rows, long revision, long compaction)
                 snapshot.revision(),
                 Math.max(
                         snapshot.compactRevision().orElse(0),
-                        snapshot.scheduledCompactRevision().orElse(0)));
+                        snapshot.scheduledCompactRevision().orElse(0)),
+                snapshot.alarms());
     }
 
     /** Returns whether the snapshot has exactly these changes, as far as it has not compacted them. */

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The second pass: writes the selected rows, their leases, both compaction marks and the base's other buckets. Base and changes
+ * The second pass: writes the selected rows, their leases, both compaction marks and the base's other buckets, without alarms. Base and changes
  * are compacted together, because etcd counts a key's versions from its first row: a hole in a key's rows corrupts it silently.
  */
 final class CompactedDatabase {
@@ -62,6 +62,11 @@ final class CompactedDatabase {
                     List.of(
                             LeafEntry.value(LeafEntry.name("finishedCompactRev"), mark),
                             LeafEntry.value(LeafEntry.name("scheduledCompactRev"), mark)));
+        }
+        // The log does not record a disarm, and etcd raises an alarm again if its cause persists.
+        Optional<Bucket> alarms = bucket(LeafEntry.name("alarm"));
+        if (alarms.isPresent()) {
+            endBucket(LeafEntry.name("alarm"), alarms.get().sequence());
         }
         for (Cursor cursor = base.file().root().cursor(); cursor.next(); ) {
             if (!buckets.containsKey(cursor.key())) {

@@ -1,8 +1,10 @@
 package dev.rekindle.repository.replay;
 
+import dev.rekindle.snapshot.Alarm;
 import dev.rekindle.snapshot.SnapshotReport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Describes a snapshot that was built from a base and later changes.
@@ -12,6 +14,7 @@ import java.util.List;
  * @param verifiedRevision etcd's HashKV confirms the keys as of this revision; 0 if there was no hash to compare
  * @param estimatedLeases leases whose time to live was not recorded
  * @param report of the new file; it has a HashKV
+ * @param clearedAlarms those of the base, which the new file does not have
  */
 public record ReplayResult(
         long baseRevision,
@@ -20,7 +23,13 @@ public record ReplayResult(
         long changes,
         long verifiedRevision,
         long estimatedLeases,
-        SnapshotReport report) {
+        SnapshotReport report,
+        List<Alarm> clearedAlarms) {
+    /** Describes a snapshot that was copied as it is. */
+    public static ReplayResult unchanged(long revision, long highestRevision, SnapshotReport report) {
+        return new ReplayResult(revision, revision, highestRevision, 0, 0, 0, report, List.of());
+    }
+
     /** Tells users what is confirmed, and what a log cannot bring back. */
     public List<String> notes() {
         var notes = new ArrayList<String>();
@@ -37,6 +46,13 @@ public record ReplayResult(
         if (estimatedLeases > 0) {
             notes.add("the time to live of " + estimatedLeases + (estimatedLeases == 1 ? " lease" : " leases")
                     + " was not recorded, and is set to " + CompactedDatabase.DEFAULT_LEASE_SECONDS + " s");
+        }
+        if (!clearedAlarms.isEmpty()) {
+            notes.add("cleared the alarms that were active when the full backup was taken: "
+                    + clearedAlarms.stream()
+                            .map(alarm -> alarm.type().toString())
+                            .distinct()
+                            .collect(Collectors.joining(", ")));
         }
         return notes;
     }

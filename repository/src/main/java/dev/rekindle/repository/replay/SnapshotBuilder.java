@@ -223,7 +223,8 @@ public final class SnapshotBuilder {
                     selection.changes(),
                     selection.verifiedRevision(),
                     estimatedLeases,
-                    report);
+                    report,
+                    base.alarms());
         } finally {
             Files.deleteIfExists(partial);
         }
