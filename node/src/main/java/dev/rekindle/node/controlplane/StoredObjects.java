@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 public final class StoredObjects {
     private static final ByteString PROTOBUF = ByteString.copyFromUtf8("k8s\0");
     private static final ByteString JSON = ByteString.copyFromUtf8("{\"");
+    /** A ConfigMap holds 1 MiB. Parsed fields take many times their size. */
+    private static final int MAX_BYTES = 4 << 20;
+
     private static final int RAW = 2;
     private static final int CONFIG_MAP_DATA = 2;
     private static final int ENTRY_KEY = 1;
@@ -42,7 +45,7 @@ public final class StoredObjects {
     }
 
     private static Stream<ByteString> fields(ByteString object, int number) {
-        return object.startsWith(PROTOBUF)
+        return object.startsWith(PROTOBUF) && object.size() <= MAX_BYTES
                 ? field(object.substring(PROTOBUF.size()), RAW).flatMap(raw -> field(raw, number))
                 : Stream.empty();
     }

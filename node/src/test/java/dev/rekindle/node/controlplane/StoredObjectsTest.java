@@ -31,6 +31,13 @@ class StoredObjectsTest {
         assertThat(StoredObjects.kubeletVersion(node(""))).isEmpty();
     }
 
+    @Test
+    void readsNoObjectAboveFourMebibytes() {
+        assertThat(StoredObjects.configMapEntry(stored(entry("a", "x".repeat(4 << 20))), "a")
+                        .map(ByteString::size))
+                .isEmpty();
+    }
+
     private static ByteString node(String version) {
         return stored(field(3, field(7, field(7, text(version)))));
     }

@@ -1,6 +1,9 @@
 package dev.rekindle.recovery.objects;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,15 +17,32 @@ import java.io.UncheckedIOException;
  * @param protobuf whether it is a {@link ProtobufTree}, which only an API server can turn into complete JSON
  */
 record KubeObject(String resource, ObjectNode tree, boolean protobuf) {
+    /** etcd takes 1.5 MiB by default, and warns of a setting above 10 MiB. */
+    static final int MAX_BYTES = 16 << 20;
+    /** Two bytes can become a node of the tree, which takes a hundred. */
+    static final int MAX_FIELDS = 1_000_000;
+
+    static final int MAX_JSON_DEPTH = 200;
     static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper LIMITED_JSON = new ObjectMapper(JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxTokenCount(MAX_FIELDS)
+                    .maxNestingDepth(MAX_JSON_DEPTH)
+                    .build())
+            .build());
 
     static KubeObject decode(String resource, ByteString bytes) throws RefusedException {
+        if (bytes.size() > MAX_BYTES) {
+            throw new RefusedException("it is larger than 16 MiB");
+        }
         try {
             boolean protobuf = bytes.startsWith(ProtobufTree.MAGIC);
-            JsonNode read = protobuf ? ProtobufTree.decode(bytes) : JSON.readTree(bytes.newInput());
+            JsonNode read = protobuf ? ProtobufTree.decode(bytes) : LIMITED_JSON.readTree(bytes.newInput());
             if (read instanceof ObjectNode tree && tree.path("metadata").isObject()) {
                 return new KubeObject(resource, tree, protobuf);
             }
+        } catch (StreamConstraintsException _) {
+            throw new RefusedException("it has too many fields, or they are too long or nested too deeply");
         } catch (IOException _) {
             // A parser's message could quote a Secret.
         }

@@ -2,6 +2,7 @@ package dev.rekindle.recovery.objects;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BinaryNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
@@ -27,15 +28,18 @@ final class ProtobufTree {
     static final ByteString MAGIC = ByteString.copyFromUtf8("k8s\0");
     static final String UNNAMED = "#";
 
+    private int fieldsRead;
+
     private ProtobufTree() {}
 
     static ObjectNode decode(ByteString stored) throws IOException {
-        ObjectNode envelope = decode(stored.substring(MAGIC.size()), ProtobufFields.ofMessage("envelope"));
+        var reader = new ProtobufTree();
+        ObjectNode envelope = reader.decode(stored.substring(MAGIC.size()), ProtobufFields.ofMessage("envelope"));
         if (!(envelope.get("type") instanceof ObjectNode tree) || !envelope.has("object")) {
             throw new IOException("the envelope is incomplete");
         }
         return tree.retain("apiVersion", "kind")
-                .setAll(decode(
+                .setAll(reader.decode(
                         ByteString.copyFrom(envelope.path("object").binaryValue()),
                         ProtobufFields.ofKind(tree.path("kind").asText())));
     }
@@ -47,10 +51,13 @@ final class ProtobufTree {
         return MAGIC.concat(ByteString.copyFrom(encode(envelope, ProtobufFields.ofMessage("envelope"))));
     }
 
-    private static ObjectNode decode(ByteString message, Map<Integer, Field> fields) throws IOException {
+    private ObjectNode decode(ByteString message, Map<Integer, Field> fields) throws IOException {
         ObjectNode tree = JsonNodeFactory.instance.objectNode();
         CodedInputStream in = message.newCodedInput();
         while (!in.isAtEnd()) {
+            if (++fieldsRead > KubeObject.MAX_FIELDS) {
+                throw new StreamConstraintsException("too many fields");
+            }
             int start = in.getTotalBytesRead();
             int tag = in.readTag();
             Field field = fields.get(WireFormat.getTagFieldNumber(tag));
@@ -74,7 +81,7 @@ final class ProtobufTree {
         return tree;
     }
 
-    private static JsonNode read(CodedInputStream in, String type) throws IOException {
+    private JsonNode read(CodedInputStream in, String type) throws IOException {
         return switch (type) {
             case "int" -> IntNode.valueOf(in.readInt32());
             case "bool" -> BooleanNode.valueOf(in.readBool());

@@ -83,7 +83,12 @@ public record OpenedSnapshot(
         Optional<String> defect = entry.filesDefect();
         if (entry.hasFiles()) {
             try {
-                return EncryptionConfig.in(FileArchive.parse(source.files(entry)));
+                byte[] archive = source.files(entry);
+                try {
+                    return EncryptionConfig.in(FileArchive.parse(archive));
+                } catch (IOException e) {
+                    defect = Optional.of(String.valueOf(e.getMessage()));
+                }
             } catch (EncodingException e) {
                 if (ErrorReports.of(e).exitCode() == ExitCode.USAGE) {
                     throw e; // a missing key is no damage

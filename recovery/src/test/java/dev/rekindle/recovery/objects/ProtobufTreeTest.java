@@ -1,6 +1,7 @@
 package dev.rekindle.recovery.objects;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
@@ -44,6 +45,41 @@ class ProtobufTreeTest {
             }
         }
         assertThat(refused).isBetween(300, 2700);
+    }
+
+    @Test
+    void limitsSizeFieldsAndDepth() throws Exception {
+        String owner = "j\0";
+        assertThat(decode(secret(owner.repeat(1000))).metadata().path("ownerReferences"))
+                .hasSize(1000);
+        assertThat(ManifestYaml.of(decode(nested(200)).tree())).startsWith("metadata:");
+
+        assertThatThrownBy(() -> decode(secret(owner.repeat(1_000_000)))).hasMessageContaining("too many fields");
+        assertThatThrownBy(() -> decode(json("{\"metadata\":{},\"a\":[" + "0,".repeat(1_000_000) + "0]}")))
+                .hasMessageContaining("too many fields");
+        assertThatThrownBy(() -> decode(nested(201))).hasMessageContaining("nested too deeply");
+        assertThatThrownBy(() -> decode(json("{\"metadata\":{}}" + " ".repeat(16 << 20))))
+                .hasMessageContaining("16 MiB");
+        // Each of these bytes starts a group.
+        assertThatThrownBy(() -> decode(secret("{".repeat(100_000)))).isInstanceOf(RefusedException.class);
+    }
+
+    private static KubeObject decode(ByteString stored) throws RefusedException {
+        return KubeObject.decode("secrets", stored);
+    }
+
+    private static ByteString json(String text) {
+        return ByteString.copyFromUtf8(text);
+    }
+
+    private static ByteString nested(int depth) {
+        return json("{\"metadata\":".repeat(depth) + "1" + "}".repeat(depth));
+    }
+
+    private static ByteString secret(String metadata) {
+        return ProtobufTree.MAGIC
+                .concat(field(1, field(2, ByteString.copyFromUtf8("Secret"))))
+                .concat(field(2, field(1, ByteString.copyFromUtf8(metadata))));
     }
 
     private ByteString object() {
