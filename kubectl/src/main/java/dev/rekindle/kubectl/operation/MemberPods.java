@@ -18,6 +18,7 @@ import java.net.HttpURLConnection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -82,6 +83,13 @@ public final class MemberPods {
                 .removeMatchingFromVolumes(one -> "rekindle-ticket".equals(one.getName()))
                 .endSpec()
                 .build();
+    }
+
+    /** Returns the model of the pods that a restore may ask for, as JSON. */
+    public static Optional<String> modelOf(HasMetadata resource) {
+        return resource instanceof EtcdRestore restore
+                ? Optional.ofNullable(restore.getSpec().target().etcdCluster()).map(EtcdClusterTarget::memberPod)
+                : Optional.empty();
     }
 
     /** Does what a restore's status asks for. A user without the rights only watches, and the status keeps asking. */

@@ -9,8 +9,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Waits for a resource, and creates the pods that a restore asks for. It polls, because that needs no extra right and survives restarts of the API server. */
-public record ResourceFollower(KubernetesClient client, Listener listener) {
+/**
+ * Waits for a resource. It polls, because that needs no extra right and survives restarts of the API server.
+ *
+ * @param createsPods whether to create the pods that a restore asks for. Its author chose them, and they get this user's rights.
+ */
+public record ResourceFollower(KubernetesClient client, Listener listener, boolean createsPods) {
     private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(2);
     private static final int TOO_MANY_REQUESTS = 429;
@@ -47,7 +51,7 @@ public record ResourceFollower(KubernetesClient client, Listener listener) {
                     return Optional.of(live);
                 }
                 listener.onState(state, elapsed);
-                if (live instanceof EtcdRestore restore) {
+                if (createsPods && live instanceof EtcdRestore restore) {
                     MemberPods.serve(client, restore);
                 }
             } catch (KubernetesClientException e) {

@@ -119,11 +119,11 @@ class BackupCommandsIT {
                                 .withRequestRetryBackoffLimit(0)
                                 .build())
                         .build()) {
-            assertThat(new ResourceFollower(client, listener).await(backup, _ -> false, Duration.ofMillis(100)))
+            assertThat(new ResourceFollower(client, listener, false).await(backup, _ -> false, Duration.ofMillis(100)))
                     .contains(backup);
         }
         assertThat(failures).hasPositiveValue();
-        assertThat(new ResourceFollower(namespace.client(), listener).await(backup, _ -> false, Duration.ofMinutes(1)))
+        assertThat(new ResourceFollower(namespace.client(), listener, false).await(backup, _ -> false, Duration.ofMinutes(1)))
                 .isEmpty();
     }
 

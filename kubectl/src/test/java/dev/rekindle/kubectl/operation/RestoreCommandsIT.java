@@ -16,8 +16,12 @@ import dev.rekindle.api.restore.ForeignCluster;
 import dev.rekindle.api.restore.PointInTime;
 import dev.rekindle.api.restore.Rollback;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.kubectl.PluginFixture;
 import dev.rekindle.testing.Core;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
+import dev.rekindle.testing.kubernetes.ApiUser;
+import dev.rekindle.testing.kubernetes.ForeignKind;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
 import java.time.Instant;
@@ -33,10 +37,12 @@ class RestoreCommandsIT {
 
     private final OperationFixture fixture;
     private final NamespaceClient namespace;
+    private final ApiUser administrator;
 
     RestoreCommandsIT(KubernetesApi api, TestNamespace testNamespace) {
         fixture = new OperationFixture(api, testNamespace);
         namespace = fixture.namespace;
+        administrator = api.admin();
     }
 
     @Core
@@ -68,6 +74,48 @@ class RestoreCommandsIT {
         assertThat(running.join().exit()).isEqualTo(passes ? 0 : 20);
         assertThat(fixture.admin("status -n " + namespace.name()).out())
                 .contains(passes ? "back in 41 s, at most 8 s of writes at risk" : "failed (CheckFailed)");
+    }
+
+    @Slow
+    @Test
+    void waitCreatesTheAuthorsPodOnlyIfTheUserAgrees() {
+        var admin = fixture.plugin.admin();
+        try (var _ = ForeignKind.install(admin, "operator.etcd.io/v1alpha1", "EtcdMember")) {
+            fixture.plugin.apply("""
+                    apiVersion: operator.etcd.io/v1alpha1
+                    kind: EtcdMember
+                    metadata: {name: ec-0}
+                    ---
+                    apiVersion: rekindle.dev/v1alpha1
+                    kind: EtcdRestore
+                    metadata: {name: theirs}
+                    spec:
+                      source: {backup: {name: some}}
+                      target:
+                        etcdCluster:
+                          name: ec
+                          memberPod: '{"kind": "Pod", "metadata": {"name": "ec-0"}, "spec": {"containers": [{"name": "etcd", "image": "their-image"}]}}'
+                    """);
+            fixture.setStatus(fixture.await(EtcdRestore.class, _ -> true), "podRequest: {pods: [ec-0]}");
+            var pod = admin.pods().inNamespace(namespace.name()).withName("ec-0");
+            String wait = "wait restore/theirs --timeout 1s";
+            Map<String, String> environment = fixture.plugin.environment(administrator);
+
+            var unasked = fixture.admin(wait);
+            assertThat(pod.get()).isNull();
+            assertFails(unasked, 10, "their-image", "--create-pods");
+            PluginFixture.runWith(environment, "no\n", wait.split(" ", -1));
+            assertThat(pod.get()).isNull();
+
+            PluginFixture.runWith(environment, "yes\n", wait.split(" ", -1));
+            assertThat(pod.withGracePeriod(0).delete()).hasSize(1);
+            fixture.admin(wait + " --create-pods");
+            assertThat(pod.get()).isNotNull();
+
+            pod.withGracePeriod(0).delete();
+            fixture.admin("cancel theirs --yes --timeout 1s");
+            assertThat(pod.get()).isNull();
+        }
     }
 
     @ParameterizedTest

@@ -227,7 +227,7 @@ public final class RestoreCommand implements Subcommand {
             Outcomes.report(context, waiting.follow(context, restore));
         } else {
             context.result(restore);
-            context.next("wait " + reference);
+            context.next(WaitOptions.resume(restore, MemberPods.modelOf(restore).isPresent()));
         }
     }
 

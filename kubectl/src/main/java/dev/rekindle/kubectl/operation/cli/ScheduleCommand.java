@@ -224,7 +224,7 @@ public final class ScheduleCommand implements Subcommand {
     private EtcdBackupSchedule awaitAcceptance(
             CommandContext context, EtcdBackupSchedule saved, Optional<EtcdBackupSchedule> previous)
             throws InterruptedException {
-        EtcdBackupSchedule checked = WaitOptions.follower(context, saved)
+        EtcdBackupSchedule checked = WaitOptions.follower(context, saved, false)
                 .await(saved, OperationState::finished, timeout)
                 .orElseThrow(() -> PluginException.notFound(
                         ResourceRef.of(saved) + " was deleted in the meantime", context.repeat("")));

@@ -1,9 +1,8 @@
 package dev.rekindle.kubectl.operation.cli;
 
-import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.api.restore.RestoreTarget.EtcdClusterTarget;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
+import dev.rekindle.kubectl.operation.MemberPods;
 import dev.rekindle.kubectl.operation.OperationState;
 import dev.rekindle.kubectl.operation.ResourceFollower;
 import dev.rekindle.kubectl.operation.ResourceRef;
@@ -23,8 +22,14 @@ final class WaitOptions {
 
     /** Waits until a backup or restore has finished, successfully or not. */
     <T extends HasMetadata> T awaitEnd(CommandContext context, T resource) throws InterruptedException {
+        return awaitEnd(context, resource, false);
+    }
+
+    /** The same, and creates a restore's pods if the user has chosen or accepted them. */
+    <T extends HasMetadata> T awaitEnd(CommandContext context, T resource, boolean createsPods)
+            throws InterruptedException {
         ResourceRef reference = ResourceRef.of(resource);
-        T last = follower(context, resource)
+        T last = follower(context, resource, createsPods)
                 .await(resource, OperationState::finished, timeout)
                 .orElseThrow(() -> new PluginException(
                         ExitCode.TARGET,
@@ -33,36 +38,38 @@ final class WaitOptions {
                         context.namespace().command("status")));
         if (!OperationState.of(last).finished()) {
             context.result(last);
-            throw timedOut(last, " has not finished", context.namespace().command("wait " + reference));
+            throw timedOut(last, " has not finished", context.namespace().command(resume(resource, createsPods)));
         }
         return last;
     }
 
-    /** Waits like {@link #awaitEnd}, and first says how to return after Ctrl-C. */
+    /** Returns the arguments that continue a wait. */
+    static String resume(HasMetadata resource, boolean createsPods) {
+        return "wait " + ResourceRef.of(resource) + (createsPods ? " --create-pods" : "");
+    }
+
+    /** Waits for what this command has created, and first says how to return after Ctrl-C. */
     <T extends HasMetadata> T follow(CommandContext context, T resource) throws InterruptedException {
-        boolean createsPods = resource instanceof EtcdRestore restore
-                && Optional.ofNullable(restore.getSpec().target().etcdCluster())
-                        .map(EtcdClusterTarget::memberPod)
-                        .isPresent();
+        boolean createsPods = MemberPods.modelOf(resource).isPresent();
         context.console()
                 .next((createsPods
                                 ? "keep this running, because it creates etcd's pods; if it ends early, run: "
                                 : "wait here, or press Ctrl-C and return later with: ")
-                        + context.namespace().command("wait " + ResourceRef.of(resource)));
-        return awaitEnd(context, resource);
+                        + context.namespace().command(resume(resource, createsPods)));
+        return awaitEnd(context, resource, createsPods);
     }
 
     void awaitDeletion(CommandContext context, HasMetadata resource) throws InterruptedException {
-        Optional<HasMetadata> left = follower(context, resource).await(resource, _ -> false, timeout);
+        Optional<HasMetadata> left = follower(context, resource, false).await(resource, _ -> false, timeout);
         if (left.isPresent()) {
             throw timedOut(
                     left.get(), " is still being deleted", context.namespace().command("list"));
         }
     }
 
-    static ResourceFollower follower(CommandContext context, HasMetadata resource) {
+    static ResourceFollower follower(CommandContext context, HasMetadata resource, boolean createsPods) {
         return new ResourceFollower(
-                context.namespace().client(), new ProgressPrinter(context.console()::progress, Responder.of(resource)));
+                context.namespace().client(), new ProgressPrinter(context.console()::progress, Responder.of(resource)), createsPods);
     }
 
     private PluginException timedOut(HasMetadata resource, String problem, String next) {

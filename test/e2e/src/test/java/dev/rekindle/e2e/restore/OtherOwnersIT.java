@@ -120,7 +120,7 @@ class OtherOwnersIT {
             assertThat(count(members.getFirst(), LOST))
                     .as("nobody would create the pods")
                     .isOne();
-            plugin.run("wait restore/back").orFail();
+            plugin.run("wait restore/back --create-pods").orFail();
 
             assertRestored(members);
             assertThat(status("back").stopped()).extracting(StopReport::state).containsExactly("Resumed");
@@ -291,7 +291,7 @@ class OtherOwnersIT {
 
     private void undo(String restore) {
         kubectl("patch etcdrestore " + restore + " --type=merge -p '{\"spec\": {\"undo\": true}}'");
-        assertThat(plugin.run("wait restore/" + restore).out()).contains("the old data is in service again");
+        assertThat(plugin.run("wait restore/" + restore + " --create-pods").out()).contains("the old data is in service again");
     }
 
     private static long count(PodEtcd member, String prefix) {
