@@ -57,7 +57,7 @@ public final class InClusterConsole {
                 name,
                 "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":"
                         + require(environment, "KUBERNETES_SERVICE_PORT"),
-                Files.readString(ca),
+                ca,
                 REQUEST_TIMEOUT);
         var origins = new Origins(
                 Stream.of(environment.getOrDefault("REKINDLE_CONSOLE_URLS", "").split("[,\\s]+"))

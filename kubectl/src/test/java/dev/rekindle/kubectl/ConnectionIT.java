@@ -1,11 +1,13 @@
 package dev.rekindle.kubectl;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rekindle.kubectl.cluster.Cluster;
+import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.Core;
@@ -67,6 +69,19 @@ class ConnectionIT {
             """)
     void explainsBadInput(String command, int exit, String message) {
         assertFails(plugin.run(command.split(" ")), exit, message);
+    }
+
+    @Test
+    void consoleTrustsTheCaThatItsFileHasNow() throws IOException {
+        Path ca = TestCa.create("earlier").write(directory);
+        var admin = api.server().config(api.admin());
+        try (var cluster = Cluster.connectWithoutLogin("test", admin.getMasterUrl(), ca, Duration.ofSeconds(20))) {
+            assertThatThrownBy(() -> cluster.get("/version")).isInstanceOf(PluginException.class);
+
+            Files.write(ca, Files.readAllBytes(Path.of(admin.getCaCertFile())));
+
+            assertThat(cluster.get("/version").has("gitVersion")).isTrue();
+        }
     }
 
     @Core

@@ -1,14 +1,19 @@
 package dev.rekindle.controller.kube;
 
+import dev.rekindle.common.tls.CaFileTrustManager;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.http.StandardHttpClientBuilder;
 import io.fabric8.kubernetes.client.okhttp.OkHttpClientFactory;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.HostnameVerifier;
+import javax.net.ssl.TrustManager;
 import okhttp3.Call;
 import okhttp3.EventListener;
 import okhttp3.HttpUrl;
@@ -64,10 +69,20 @@ public final class ApiClients {
                         extra.accept(builder);
                     }
                 })
+                .withHttpClientBuilderConsumer(builder -> followCaFile(config, builder))
                 .withConfig(new ConfigBuilder(config)
                         .withWebsocketPingInterval(timeouts.ping().toMillis())
                         .build())
                 .build();
+    }
+
+    /** fabric8 reads a pod's token again, but not its CA. */
+    private static void followCaFile(Config config, HttpClient.Builder builder) {
+        if (config.getCaCertFile() != null && config.getCaCertData() == null && !config.isTrustCerts()) {
+            builder.sslContext(
+                    ((StandardHttpClientBuilder<?, ?, ?>) builder).getKeyManagers(),
+                    new TrustManager[] {new CaFileTrustManager(Path.of(config.getCaCertFile()), true)});
+        }
     }
 
     /** Behind a proxy without WebSockets, a watch is one long response. Informers end theirs within ten minutes. */

@@ -10,7 +10,7 @@ import dev.rekindle.kubectl.proxy.ProxyServer;
 import io.fabric8.kubernetes.client.Config;
 import java.io.IOException;
 import java.net.URI;
-import java.security.cert.CertificateException;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class ClientConfig {
             Map<String, String> environment,
             BooleanSupplier interactive,
             boolean longLived)
-            throws CertificateException, IOException {
+            throws GeneralSecurityException, IOException {
         if (!NAMESPACE.matcher(kubeconfig.namespace()).matches()) {
             throw PluginException.usage(
                     "'" + kubeconfig.namespace() + "' is not a valid name for a namespace", "kubectl get namespaces");
@@ -56,7 +56,7 @@ final class ClientConfig {
         setImpersonation(config, kubeconfig.user(), settings);
         // Like kubectl, never send credentials without TLS.
         if (!config.getMasterUrl().startsWith("https://")) {
-            return new ClusterTransport(config, trust, proxy, Optional.empty(), Optional.empty());
+            return new ClusterTransport(config, trust.managers(), proxy, Optional.empty(), Optional.empty());
         }
         setCredentials(config, kubeconfig.user());
         boolean runsProgram = kubeconfig.user().fields().hasNonNull("exec")
@@ -64,7 +64,7 @@ final class ClientConfig {
                 && config.getClientCertData() == null;
         return new ClusterTransport(
                 config,
-                trust,
+                trust.managers(),
                 proxy,
                 cluster.text("tls-server-name").map(Kubeconfig::urlHost),
                 runsProgram

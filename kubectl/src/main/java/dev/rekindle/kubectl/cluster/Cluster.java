@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.common.tls.CaFileTrustManager;
 import dev.rekindle.common.tls.Trust;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.proxy.ProxyException;
@@ -20,7 +21,8 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Map;
@@ -30,6 +32,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import javax.net.ssl.TrustManager;
 
 /** A connection to the API server of one context. */
 public final class Cluster implements AutoCloseable {
@@ -80,11 +83,12 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Connects without credentials, for a server that acts only {@linkplain #withToken as its users}. */
-    public static Cluster connectWithoutLogin(String name, String server, String caPem, Duration requestTimeout) {
+    public static Cluster connectWithoutLogin(String name, String server, Path caFile, Duration requestTimeout) {
         Config config = ClientConfig.of(server, "default", requestTimeout);
         config.setHttp2Disable(true);
         try {
-            Trust trust = Trust.only(caPem.getBytes(StandardCharsets.UTF_8));
+            var _ = Trust.only(Files.readAllBytes(caFile)); // fails at the start, not at the first request
+            TrustManager[] trust = {new CaFileTrustManager(caFile, false)};
             return new Cluster(
                     newClient(
                             new ClusterTransport(config, trust, Optional.empty(), Optional.empty(), Optional.empty())),

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.rekindle.common.tls.Trust;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.proxy.ProxyException;
 import dev.rekindle.kubectl.proxy.ProxyServer;
@@ -38,12 +37,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** Sends fabric8's requests as kubectl would: with its CAs, proxy and TLS name, and a login that is renewed. */
 final class ClusterTransport implements HttpClient.Factory {
     private final Config config;
-    private final Trust trust;
+    private final TrustManager[] trust;
     private final Optional<String> serverName;
     private final Optional<ExecLogin> login;
     private final Optional<Tunnel> tunnel;
@@ -51,7 +51,7 @@ final class ClusterTransport implements HttpClient.Factory {
 
     ClusterTransport(
             Config config,
-            Trust trust,
+            TrustManager[] trust,
             Optional<ProxyServer> proxy,
             Optional<String> serverName,
             Optional<ExecLogin> login)
@@ -94,7 +94,7 @@ final class ClusterTransport implements HttpClient.Factory {
             }
             var builder = (StandardHttpClientBuilder<?, ?, ?>) new JdkHttpClientFactory().newBuilder(config);
             if (!config.isTrustCerts()) {
-                builder.sslContext(builder.getKeyManagers(), trust.managers());
+                builder.sslContext(builder.getKeyManagers(), trust);
             }
             tunnel.map(Tunnel::address).ifPresent(builder::proxyAddress);
             connections = (JdkHttpClientImpl) builder.build();
