@@ -54,6 +54,8 @@ protection:
 drills:
   # Lets the controller run the pods of EtcdRestoreDrills, in namespaces that are enabled for restores.
   enabled: false
+  # The only images that a drill may run as etcd, in full. With none, it may run any.
+  images: []
 
 controlPlane:
   # Backs up the cluster's own etcd hourly to the disks of its nodes, and needs no StorageClass. A pod on each runs as root and mounts the node's /.

@@ -27,6 +27,17 @@ spec:
   # With etcd's labels, its Services and NetworkPolicies would select the pod. Add those that your webhooks set.
   - name: labels
     expression: "['app.kubernetes.io/name', 'rekindle.dev/drill']"
+  # An annotation can attach a network or a cloud's identity. These are what Kubernetes, OpenShift and GKE set; add those of your webhooks.
+  - name: annotations
+    expression: >-
+      ['kubernetes.io/limit-ranger', 'openshift.io/scc', 'security.openshift.io/validated-scc-subject-type', 'seccomp.security.alpha.kubernetes.io/pod',
+        'autopilot.gke.io/resource-adjustment', 'autopilot.gke.io/warden-version']
+  # The controller sets none. Add the one that your webhooks set.
+  - name: runtimeClasses
+    expression: "['']"
+  # The images that etcd's container may have, in full. With none, it may have any.
+  - name: etcdImages
+    expression: "[]"
   - name: drill
     expression: object.metadata.labels[?'rekindle.dev/drill'].orValue('')
   - name: containers
@@ -100,6 +111,16 @@ spec:
         s.?runAsNonRoot.orValue(true) && !s.?privileged.orValue(false) && !has(s.procMount) && !has(s.sysctls) && !s.?seLinuxOptions.?type.hasValue()
         && ['seccompProfile', 'appArmorProfile'].all(profile, s[?profile].?type.orValue('RuntimeDefault') == 'RuntimeDefault'))
     messageExpression: variables.pod + 'has privileges'
+    reason: Forbidden
+  - expression: object.metadata.?annotations.orValue({}).all(annotation, annotation in variables.annotations)
+    messageExpression: variables.pod + 'has annotations that the variable annotations of this policy lacks'
+    reason: Forbidden
+  - expression: object.spec.?runtimeClassName.orValue('') in variables.runtimeClasses
+    messageExpression: variables.pod + 'has a runtime class that the variable runtimeClasses of this policy lacks'
+    reason: Forbidden
+  - expression: variables.etcdImages.size() == 0 || variables.containers[1].image in variables.etcdImages
+    messageExpression: >-
+      'drills may not run the image ' + string(variables.containers[1].image) + '; add it to the variable etcdImages of this policy, which is drills.images in the chart'
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

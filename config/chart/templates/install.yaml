@@ -16,6 +16,12 @@
   {{- else if and (eq $object.kind "CustomResourceDefinition") $.Release.IsInstall ($.Files.Get (print "crds/" (trimPrefix "etcdbackup" $object.spec.names.plural) ".yaml")) -}}
     {{- /* Helm has just applied crds/, which names the release rekindle. Another release adopts those at its first upgrade. */ -}}
     {{- $wanted = lookup $object.apiVersion $object.kind "" $object.metadata.name | dig "metadata" "annotations" "meta.helm.sh/release-name" $.Release.Name | eq $.Release.Name -}}
+  {{- else if and (eq $object.kind "ValidatingAdmissionPolicy") ($.Values.drills).images -}}
+    {{- range $object.spec.variables -}}
+      {{- if eq .name "etcdImages" -}}
+        {{- $_ := set . "expression" (toJson $.Values.drills.images) -}}
+      {{- end -}}
+    {{- end -}}
   {{- else if eq $object.kind "Namespace" -}}
     {{- $wanted = not $foreignNamespace -}}
   {{- else if eq $object.kind "Deployment" -}}

@@ -62,7 +62,7 @@ final class AccessProbes {
         CREATE_CLUSTER(Asset.PODS, "creates EtcdClusters"),
         CHANGE_CLUSTER(Asset.PODS, "changes the **spec of EtcdClusters**"),
         CHANGE_IMAGE(Asset.PODS, "changes **images of StatefulSets**"),
-        RUN_DRILL(Asset.PODS, "runs a temporary etcd without token or claim"),
+        RUN_DRILL(Asset.PODS, "runs **any image** in a pod without token or claim"),
         DELETE_POD(Asset.PODS, "deletes pods"),
         STOP_CLIENT(Asset.PODS, "has workloads scaled to zero by a restore"),
         SCALE_TO_ZERO(Asset.PODS, "scales workloads to zero"),
@@ -123,7 +123,7 @@ final class AccessProbes {
             case RESTORE_OTHERS -> restore("latest: {cluster: etcd, namespace: team-b}", set);
             case RESTORE_OBJECT -> restore("object: {destination: {name: d}, key: team-b/etcd/x.db}", set);
             case DRILL -> create(object("EtcdRestoreDrill", "probe", "source: {latest: {cluster: etcd}}"));
-            case RUN_DRILL -> create(DrillPodIT.pod("any"));
+            case RUN_DRILL -> create(DrillPodIT.pod("any").replace("image: etcd", "image: any"));
             case RESTORE_NEW_CLUSTER -> restoreNewCluster("");
             case WRITE_DESTINATION ->
                 destination("gcs: {bucket: backups, credentials: {from: Secret, secret: {name: google}}}");

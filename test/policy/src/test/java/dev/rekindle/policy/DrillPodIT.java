@@ -49,6 +49,8 @@ class DrillPodIT {
         runAsNonRoot: true | runAsNonRoot: false | has privileges
         RuntimeDefault | Unconfined | has privileges
         [ALL] | [ALL], add: [NET_RAW] | has privileges
+        labels: { | annotations: {k8s.v1.cni.cncf.io/networks: storage}~  labels: { | has annotations
+        enableServiceLinks: false | runtimeClassName: drill-test | has a runtime class
         """;
 
     private final AdmissionFixture policies;
@@ -67,6 +69,7 @@ class DrillPodIT {
     @Test
     void allowsOneShapeAndOnlyWithTheAddOn() {
         create(policies.admin(), "{apiVersion: v1, kind: ServiceAccount, metadata: {name: etcd}}");
+        create(policies.admin(), "{apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: drill-test}, handler: other}");
         String pod = pod(
                 create(
                         policies.admin(),
@@ -85,6 +88,10 @@ class DrillPodIT {
             assertThat(refusal(pod.replace("0a1b", "ffff")
                             .replace("emptyDir: {}", NEW_CLAIM.formatted("storageClassName: fast"))))
                     .isEmpty();
+            assertThat(refusal(pod.replace("0a1b", "eeee")
+                            .replace("labels: {", "annotations: {openshift.io/scc: restricted-v2}\n  labels: {")))
+                    .isEmpty();
+            runsOnlyListedImages(pod("invented"));
             awaitRefusal(pod(create(controller, pod)), "prod-drill-0a1b2c3d is no such pod");
             ResourceRequests.patch(
                     policies.admin().namespaces().withName(policies.namespace()),
@@ -103,6 +110,32 @@ class DrillPodIT {
 
         assertThat(refusal(secret.formatted("prod-drill-0a1b2c3d-ticket"))).isEmpty();
         assertThat(refusal(secret.formatted("prod-ticket"))).contains("writes only");
+    }
+
+    private void runsOnlyListedImages(String pod) {
+        try {
+            listImages("['etcd']");
+            awaitRefusal(pod.replace("image: etcd", "image: other"), "drills may not run the image other");
+            assertThat(refusal(pod.replace("0a1b", "dddd"))).isEmpty();
+        } finally {
+            listImages("[]");
+        }
+    }
+
+    /** Uses kubectl's field manager, so that later installs do not conflict. */
+    private void listImages(String images) {
+        var policy = policies.admin()
+                .admissionRegistration()
+                .v1()
+                .validatingAdmissionPolicies()
+                .withName("controller-drill.rekindle.dev")
+                .require();
+        policy.getSpec().getVariables().stream()
+                .filter(variable -> variable.getName().equals("etcdImages"))
+                .forEach(variable -> variable.setExpression(images));
+        policy.getMetadata().setManagedFields(List.of());
+        policy.getMetadata().setResourceVersion(null);
+        policies.admin().resource(policy).fieldManager("kubectl").forceConflicts().serverSideApply();
     }
 
     /** Admission reads pods, namespaces and PriorityClasses from caches. */

@@ -115,6 +115,15 @@ class ManifestsIT {
     }
 
     @Test
+    void chartListsTheImagesOfDrills() {
+        assertThat(objects(TEMPLATE + "--set 'drills.images={etcd:1,etcd:2}'").values())
+                .flatMap(object -> object.at("/spec/variables").valueStream().toList())
+                .filteredOn(variable -> variable.path("name").asText().equals("etcdImages"))
+                .map(variable -> variable.path("expression").asText())
+                .containsExactly("[\"etcd:1\",\"etcd:2\"]");
+    }
+
+    @Test
     void overlayMovesTheImageOfTheConsole() throws IOException {
         assertThat(images(overlay("console"))).containsExactly(mirrored("console:7.1.0"));
     }
