@@ -25,6 +25,10 @@ rules:
 - apiGroups: [rekindle.dev]
   resources: [controlplanes]
   verbs: [backup-control-plane]
+# To follow no request while the admission policy that checks it is missing.
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [validatingadmissionpolicies, validatingadmissionpolicybindings, mutatingadmissionpolicies, mutatingadmissionpolicybindings]
+  verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -339,7 +339,7 @@ public enum Reason {
     POLICY_MISSING(
             "PolicyMissing",
             Meaning.FAILURE,
-            "An admission policy that this restore needs is missing or not enforced.",
+            "An admission policy that this resource needs is missing or not enforced.",
             "Install config/policy; before Kubernetes 1.36 only plain StatefulSets can be restored."),
     TEMPLATE_UNFIT(
             "TemplateUnfit",

@@ -11,6 +11,7 @@ import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -90,6 +91,26 @@ class FinalBackupIT {
                         assertThat(backup.getMetadata().getName()).startsWith("ec-final-");
                         assertThat(backup.getStatus().phase()).isEqualTo(BackupPhase.COMPLETED);
                     });
+        }
+    }
+
+    @Slow
+    @Test
+    void takesNoBackupWhileItsPolicyIsMissing() {
+        String namespace = installation.namespace();
+        try (var _ = MissingBinding.of(installation.admin(), "final-backup-access")) {
+            asking("unchecked", namespace, "nowhere");
+            delete("unchecked", namespace);
+
+            Await.pollSlowly(
+                    "the refusal",
+                    Duration.ofSeconds(90),
+                    () -> installation.admin().v1().events().inNamespace(namespace).list().getItems().stream()
+                            .anyMatch(event -> event.getMessage().contains("final-backup-access has no binding")));
+            assertThat(installation.kubectl("-n", namespace, "get", "etcdbackups.rekindle.dev", "-o", "name"))
+                    .doesNotContain("unchecked");
+            installation.kubectl(
+                    "-n", namespace, "annotate", "etcdclusters.operator.etcd.io", "unchecked", "rekindle.dev/final-backup-");
         }
     }
 

@@ -46,6 +46,7 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -214,6 +215,24 @@ class NodeAgentIT {
                         .getItems())
                 .hasSize(4);
         assertThat(backup("elsewhere").get().getStatus()).isNull();
+    }
+
+    @Slow
+    @Test
+    void followsNoChangeWhileItsPolicyIsMissing() {
+        patchSchedule("{schedule: '0 3 * * *'}");
+
+        try (var log = LogCapture.begin();
+                var _ = MissingBinding.of(site.admin(), "control-plane-access")) {
+            site.kubectl("-n", NODES, "patch", "ebs", "control-plane", "--type=merge", "-p", "spec: {suspend: true}");
+            Await.until(
+                    "the agent to see it",
+                    SOON,
+                    () -> log.text().contains("control-plane-access has no binding")
+                            || plan().schedule().orElseThrow().suspended());
+
+            assertThat(plan().schedule().orElseThrow().suspended()).isFalse();
+        }
     }
 
     @Test

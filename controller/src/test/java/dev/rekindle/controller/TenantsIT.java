@@ -117,7 +117,7 @@ class TenantsIT {
     }
 
     @Test
-    void missingPolicyIsReportedAndStopsOnlyRestoresByKey() throws Exception {
+    void missingPolicyIsReportedAndStopsRestoresButNoBackup() throws Exception {
         String object = "{object: {destination: {name: %s}, key: %s}}"
                 .formatted(
                         destination,
@@ -128,7 +128,7 @@ class TenantsIT {
             EtcdRestoreStatus refused = dryRun("by-key", object);
             assertThat(refused.conditions().getFirst().reason()).isEqualTo("PolicyMissing");
             assertThat(refused.message()).contains("kubectl apply --server-side --force-conflicts -k config/policy");
-            assertThat(dryRun("by-name", "{backup: {name: first}}").phase()).isEqualTo(RestorePhase.COMPLETED);
+            assertThat(dryRun("by-name", "{backup: {name: first}}").phase()).isEqualTo(RestorePhase.REFUSED);
             assertThat(backUp("second", SET).phase()).isEqualTo(BackupPhase.COMPLETED);
             awaitDestination(
                     "{.status.conditions[?(@.type=='PoliciesEnforced')].message}", "restore-access has no binding");

@@ -1,7 +1,12 @@
 package dev.rekindle.controller.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.rekindle.api.Condition;
 import dev.rekindle.api.Reason;
+import dev.rekindle.api.restore.EtcdRestoreSpec;
+import dev.rekindle.api.restore.RestoreSource;
+import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -12,6 +17,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -107,21 +113,58 @@ public final class AdmissionPolicies {
         return compare(installed, isNeeded);
     }
 
+    /** Fails unless admission checks the author's rights for everything that a restore names. */
+    public static void requireFor(KubernetesClient client, EtcdRestoreSpec restore) throws ProblemException {
+        var policies = new ArrayList<>(List.of("restore-access"));
+        if (stopsOthers(restore)) {
+            policies.add("client-access");
+        }
+        RestoreSource.Latest latest = restore.source().latest();
+        if (latest != null && latest.schedule() != null) {
+            policies.add("schedule-marks");
+        }
+        require(client, "what this restore names", policies.toArray(String[]::new));
+    }
+
+    /** The same for {@code undo} and {@code deleteArchives}. An undo stops the clients again. */
+    public static void requireForRequest(KubernetesClient client, EtcdRestoreSpec restore) throws ProblemException {
+        String[] policies = Boolean.TRUE.equals(restore.undo()) && stopsOthers(restore)
+                ? new String[] {"undo-access", "client-access"}
+                : new String[] {"undo-access"};
+        require(client, "the target", policies);
+    }
+
+    private static boolean stopsOthers(EtcdRestoreSpec restore) {
+        return !restore.clients().isEmpty() || !restore.pause().isEmpty();
+    }
+
+    /** Returns whether a schedule's spec was taken up while its policy was enforced. It then goes on without the policy. */
+    public static boolean isAdmitted(EtcdBackupSchedule schedule) {
+        EtcdBackupScheduleStatus status = schedule.getStatus();
+        return status != null
+                && schedule.getMetadata().getGeneration().equals(status.observedGeneration())
+                && status.conditions().stream()
+                        .noneMatch(one -> one.type().equals(Condition.READY)
+                                && one.reason().equals(Reason.POLICY_MISSING.toString()));
+    }
+
     /** Without these two policies anybody who may restore could name another team's snapshots in this field. */
     public static void requireAccessChecked(KubernetesClient client, String field) throws ProblemException {
-        // During an upgrade, the policies may not know that field yet. The other fields are safe without its rule.
-        Predicate<String> isNeeded = rule -> field.contains(POINT_IN_TIME) || !rule.contains(POINT_IN_TIME);
-        require(read(client, isNeeded), "restore-access", field);
+        require(client, field, "restore-access");
     }
 
     /** Without these two policies anybody who may write a drill or schedule could read any snapshot by checks. */
     public static void requireDrillAccessChecked(KubernetesClient client) throws ProblemException {
-        require(read(client), "drill-access", "the drill's source");
+        require(client, "the drill's source", "drill-access");
     }
 
-    private static void require(List<State> states, String policy, String field) throws ProblemException {
-        Optional<String> defects = describe(states.stream()
-                .filter(state -> Set.of(policy, "controller-only").contains(state.name()))
+    /** Fails with {@code PolicyMissing} unless these policies are enforced now, and the one that protects statuses. */
+    public static void require(KubernetesClient client, String field, String... policies) throws ProblemException {
+        // During an upgrade, the policies may not know that field yet. The other fields are safe without its rule.
+        Predicate<String> isNeeded = rule -> field.contains(POINT_IN_TIME) || !rule.contains(POINT_IN_TIME);
+        Optional<String> defects = describe(read(client, isNeeded).stream()
+                .filter(state -> state.name().equals("controller-only")
+                        || List.of(policies).contains(state.name()))
                 .toList());
         if (defects.isPresent()) {
             throw new ProblemException(

@@ -4,10 +4,13 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.BackupAttempt;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
+import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.backup.BackupOptions;
 import dev.rekindle.backup.BackupPipeline;
 import dev.rekindle.backup.BackupRequest;
 import dev.rekindle.backup.spool.Spool;
+import dev.rekindle.common.names.MetadataKeys;
+import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.backup.BackupStatuses.BackupId;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.etcd.EtcdSources;
@@ -169,8 +172,25 @@ final class BackupTask extends AttemptTask {
                 .addKeyValue("attempt", lastAttempt(claimed))
                 .log("attempt started");
         progress.start();
+        if (!isOfAdmittedSchedule(claimed)) {
+            AdmissionPolicies.require(services.client(), "the backup's source", "backup-access", "schedule-marks");
+        }
         VerifiedBackup verified = takeBackup(claimed);
         return live -> services.transitions(live).completed(verified, progress.timings());
+    }
+
+    /** Scheduled backups go on without the policies. Anybody could then set the label, so the source has to match too. */
+    private boolean isOfAdmittedSchedule(EtcdBackup backup) {
+        return Optional.ofNullable(backup.getMetadata().getLabels().get(MetadataKeys.SCHEDULE_LABEL))
+                .filter(name -> !name.isEmpty())
+                .map(name -> services.client()
+                        .resources(EtcdBackupSchedule.class)
+                        .inNamespace(id.namespace())
+                        .withName(name)
+                        .get())
+                .filter(AdmissionPolicies::isAdmitted)
+                .filter(schedule -> schedule.getSpec().template().source().equals(backup.getSpec().source()))
+                .isPresent();
     }
 
     /** Returns the complete backup, read back from the store. */

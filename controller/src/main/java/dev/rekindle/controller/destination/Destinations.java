@@ -6,6 +6,7 @@ import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus.Finding;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus.Verdict;
 import dev.rekindle.api.destination.NamespaceAccess;
+import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.destination.OpenDestination.KeyLoader;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.PrivateFiles;
@@ -113,11 +114,26 @@ public final class Destinations {
         return openWith(destination, loader -> loader.read(destination.getSpec(), offer));
     }
 
+    /** A spec that was probed has passed this check, and stays in use without the policies. */
+    private void requireAdmitted(EtcdBackupDestination destination) throws ProblemException {
+        if (DestinationStatusTransitions.currentFindings(destination).findAny().isPresent()) {
+            return;
+        }
+        if (destination.getSpec().gcs() != null
+                || DestinationExposure.of(destination).customerKeyWarning().isPresent()) {
+            AdmissionPolicies.require(client, "the keys that this store receives", "destination-access");
+        }
+        if (destination.getSpec().controlPlane() != null) {
+            AdmissionPolicies.require(client, "the control plane's copies", "control-plane-access");
+        }
+    }
+
     private interface KeyChoice {
         OpenDestination.Keys read(KeyLoader loader) throws ProblemException, IOException;
     }
 
     private OpenDestination openWith(EtcdBackupDestination destination, KeyChoice choice) throws ProblemException {
+        requireAdmitted(destination);
         UnknownEnumValues.requireKnownSpec(destination);
         var inputs = new ArrayList<Object>(
                 List.of(destination.getSpec(), StoreFactory.S3OptionsMapper.lacksChecksums(destination)));

@@ -3,6 +3,7 @@ package dev.rekindle.controller.finalbackup;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.common.names.MetadataKeys;
+import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.events.EventRecorder;
 import dev.rekindle.controller.kube.EtcdClusters;
 import dev.rekindle.controller.kube.PagedList;
@@ -219,10 +220,13 @@ public final class FinalBackups implements AutoCloseable {
     private void createBackup(FinalBackup desired) {
         HasMetadata cluster = desired.cluster();
         try {
+            AdmissionPolicies.require(client, "this etcd", "final-backup-access");
             client.resource(desired.resource()).create();
             LOG.atInfo()
                     .addKeyValue("cluster", name(cluster))
                     .log("the cluster is being deleted; created final backup {}", desired.name());
+        } catch (ProblemException e) {
+            report(cluster, e.reason(), "deletion is blocked: " + e.userMessage() + "; or " + skipHint(cluster));
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                 return; // another controller was faster

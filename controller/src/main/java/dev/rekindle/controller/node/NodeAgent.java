@@ -4,9 +4,11 @@ import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.backup.keep.AgentFiles;
 import dev.rekindle.backup.keep.KeepPlan;
+import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.StatusWriter;
+import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.file.FileStore;
@@ -90,6 +92,12 @@ public final class NodeAgent implements AutoCloseable {
                     settings.nodeLabel());
             return OwnStanding.REPORT_INTERVAL;
         }
+        try {
+            requireAdmitted(api);
+        } catch (ProblemException e) {
+            LOG.warn("the node's backups go on as before, but changes and requests wait: {}", e.userMessage());
+            return OwnStanding.REPORT_INTERVAL;
+        }
         NodeDisk disk = NodeDisk.read(settings, store);
         Instant now = settings.clock().instant();
         var files = new AgentFiles(settings.directory());
@@ -117,6 +125,14 @@ public final class NodeAgent implements AutoCloseable {
         return api.backups().stream().anyMatch(BackupList::isOpenRequest)
                 ? REQUEST_POLL_INTERVAL
                 : OwnStanding.REPORT_INTERVAL;
+    }
+
+    /** Reads the policies only if somebody asks for a change. */
+    private void requireAdmitted(ApiState api) throws ProblemException {
+        if (api.schedule().filter(AdmissionPolicies::isAdmitted).isEmpty()
+                || api.backups().stream().anyMatch(one -> BackupList.isOpenRequest(one) || one.isMarkedForDeletion())) {
+            AdmissionPolicies.require(client, "the control plane's backups", "control-plane-access");
+        }
     }
 
     private void report(EtcdBackupSchedule read, ApiState api, OwnStanding own) {

@@ -5,6 +5,7 @@ import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.Retention;
 import dev.rekindle.api.schedule.RetentionAction;
 import dev.rekindle.api.schedule.RetentionReport;
+import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.schedule.RetentionDecisions.BackupsInUse;
@@ -94,6 +95,9 @@ final class RetentionPass {
             Retention retention,
             Optional<RoomNote> note)
             throws ProblemException, IOException {
+        if (!retention.dryRun() && !decisions.deletions().isEmpty()) {
+            AdmissionPolicies.require(client, "the labels of the schedule's backups", "schedule-marks");
+        }
         Optional<PreviousRetentionPass> last = PreviousRetentionPass.of(schedule, clock.instant());
         RetentionReport report = RetentionReportBuilder.builder()
                 .plannedTime(now())
@@ -200,7 +204,8 @@ final class RetentionPass {
             Optional<PreviousRetentionPass> last,
             ProblemException problem) {
         String message = StatusText.truncate(
-                "cannot list the store (" + problem.reason() + "); no backups were deleted: " + problem.userMessage());
+                (problem.reason() == Reason.POLICY_MISSING ? "cannot tell which backups are the schedule's (" : "cannot list the store (")
+                        + problem.reason() + "); no backups were deleted: " + problem.userMessage());
         LOG.atWarn().addKeyValue("schedule", ScheduleId.of(schedule)).log("retention {}", message);
         RetentionReport report = last.map(pass -> RetentionReportBuilder.builder(pass.report()))
                 .orElseGet(() ->

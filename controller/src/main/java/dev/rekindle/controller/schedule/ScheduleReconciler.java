@@ -8,6 +8,7 @@ import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.api.schema.DurationText;
+import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.schedule.ScheduleDecision.ScheduleCursor;
 import dev.rekindle.controller.schedule.ScheduledBackup.ScheduleLabels;
@@ -58,6 +59,7 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
 
     private static final Duration EARLY = Duration.ofMinutes(10);
 
+    private final KubernetesClient client;
     private final ScheduleClient resources;
     private final RetentionPass retention;
     private final VolumeRoom room;
@@ -67,6 +69,7 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
 
     /** Creates the reconciler. The caller keeps ownership of the client. */
     public ScheduleReconciler(KubernetesClient client, Destinations destinations, InstantSource clock) {
+        this.client = client;
         this.resources = new ScheduleClient(client);
         this.retention = new RetentionPass(client, resources, destinations, clock);
         this.room = new VolumeRoom(client, resources, destinations, retention, clock);
@@ -99,7 +102,7 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
         ScheduleId id = ScheduleId.of(schedule);
         EtcdBackupScheduleStatus status = schedule.getStatus();
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-        if (!schedule.getMetadata().getGeneration().equals(status.observedGeneration())
+        if (!AdmissionPolicies.isAdmitted(schedule)
                 || !status.active().isEmpty()
                 || (status.nextScheduleTime() != null
                         && !status.nextScheduleTime().isAfter(now))) {
@@ -111,6 +114,13 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
                         == ScheduleClient.Creation.CREATED;
         backups.propagateEvent(ResourceID.fromResource(schedule));
         return created;
+    }
+
+    /** Fails for a new or changed spec while the policy that checks its author is not enforced. */
+    public void requireAdmitted(EtcdBackupSchedule schedule) throws ProblemException {
+        if (!AdmissionPolicies.isAdmitted(schedule)) {
+            AdmissionPolicies.require(client, "the schedule's source", "schedule-access");
+        }
     }
 
     /** Writes {@code status.continuous} and its condition. Throws if the schedule has changed since it was read. */
@@ -139,12 +149,27 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
             return Optional.empty();
         }
         try {
-            return earlier(drill.reconcile(live.get()), reconcileOnce(live.get()));
+            return refuseUnchecked(live.get())
+                    .or(() -> earlier(drill.reconcile(live.get()), reconcileOnce(live.get())));
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                 return Optional.of(CONFLICT_RETRY); // changed concurrently; read it again
             }
             throw e;
+        }
+    }
+
+    /** Returns the delay until the next check if the schedule has to wait for its policy. */
+    private Optional<Duration> refuseUnchecked(EtcdBackupSchedule schedule) {
+        try {
+            requireAdmitted(schedule);
+            return Optional.empty();
+        } catch (ProblemException e) {
+            Instant now = clock.instant();
+            var status = new ScheduleStatusTransitions(schedule, resources.backups(ScheduleId.of(schedule)), now)
+                    .unchecked(e);
+            resources.writeStatus(schedule, status);
+            return Optional.of(untilRetry(status, now));
         }
     }
 

@@ -39,6 +39,11 @@ record ScheduleStatusTransitions(EtcdBackupSchedule schedule, ScheduledBackups b
         return finish(draft, problem.reason(), problem.userMessage());
     }
 
+    /** Keeps the position in the timetable, so that a due backup is taken once the policy is back. */
+    EtcdBackupScheduleStatus unchecked(ProblemException problem) {
+        return finish(draft(), problem.reason(), problem.userMessage());
+    }
+
     EtcdBackupScheduleStatus suspended() {
         var draft = draft().nextScheduleTime(null).timetable(ScheduleCursor.SUSPENDED);
         String why = PolicyAnnotations.pauseReason(schedule).orElse("no backups are taken until spec.suspend is false");

@@ -7,6 +7,7 @@ import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.schedule.RetentionAction;
 import dev.rekindle.api.schedule.RetentionReport;
+import dev.rekindle.controller.MissingBinding;
 import dev.rekindle.controller.schedule.RetentionDecisions.BackupsInUse;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -29,6 +30,27 @@ import org.junit.jupiter.api.Test;
 @Slow
 class RetentionPassIT {
     private static final Duration SOON = Duration.ofMinutes(3);
+
+    @Test
+    void deletesNothingWhileAnybodyCouldSetTheLabels(
+            KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+        try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
+                ScheduleFixture fixture = new ScheduleFixture(api, namespace)) {
+            fixture.takeBackups();
+            fixture.create(fixture.site.destination(bucket), etcd.clientUrl(), "retention: {keepLast: 2, minAge: 0s}");
+            takes(fixture, 1);
+            takes(fixture, 2);
+            takes(fixture, 3);
+
+            try (var _ = MissingBinding.of(api.client(), "schedule-marks")) {
+                takes(fixture, 4);
+                assertThat(report(fixture).message()).contains("schedule-marks has no binding");
+                assertThat(fixture.names()).hasSize(4);
+            }
+            fixture.reconcile();
+            gone(fixture, 1);
+        }
+    }
 
     @Test
     void deletesOnlyExpiredBackupsWithTheirObjects(

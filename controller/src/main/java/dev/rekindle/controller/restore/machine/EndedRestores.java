@@ -3,6 +3,7 @@ package dev.rekindle.controller.restore.machine;
 import dev.rekindle.api.restore.ArchiveReport;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.ExistingData;
+import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.restore.rollback.ArchivePods;
 import dev.rekindle.controller.restore.rollback.DeleteArchivesStep;
 import dev.rekindle.controller.restore.rollback.OtherRestores;
@@ -102,6 +103,9 @@ final class EndedRestores {
             return false;
         }
         try {
+            if (UndoStep.isPending(restore, draft) || DeleteArchivesStep.isPending(restore, draft)) {
+                AdmissionPolicies.requireForRequest(client, restore.getSpec());
+            }
             return run(new RestoreContext(restore, observer.observe(restore), draft));
         } catch (ProblemException e) {
             refuseAll(restore, draft, e.userMessage());

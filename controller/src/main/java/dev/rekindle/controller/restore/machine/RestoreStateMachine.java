@@ -140,7 +140,7 @@ public final class RestoreStateMachine {
         this.rollback = new RollbackStep(locks, clients, rollbackInjection, etcd, rollout, cleanup, clock);
         this.abort = new AbortStep(backup, guard, dryRun, pods, cleanup);
         var archives = new ArchivePods(trials, images, limits, clock);
-        this.undo = new UndoStep(locks, archives, etcd, clock);
+        this.undo = new UndoStep(client, locks, archives, etcd, clock);
         this.ended = new EndedRestores(
                 client, archives, observer, undo, new DeleteArchivesStep(archives, backup, etcd, clock));
         this.revived = new RevivedRestores(client, observer, cleanup, ended, clock);

@@ -9,6 +9,7 @@ import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.Role;
+import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.kube.PagedList;
 import dev.rekindle.controller.kube.RestrictedPod;
 import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
@@ -92,6 +93,10 @@ public final class Preflight {
                 target.flatMap(facts -> probe.currentRevision(restore, facts).state());
         Optional<ChosenSnapshot> chosen = attempt("source", findings, () -> sources.choose(restore, replaced));
         Optional<String> whyNoMutation = checkAdmission(restore, findings);
+        attempt("admission", findings, () -> {
+            AdmissionPolicies.requireFor(client, restore.getSpec());
+            return true;
+        });
         target.ifPresent(facts -> {
             attempt(
                             "target",

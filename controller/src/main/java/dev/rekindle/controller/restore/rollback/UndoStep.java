@@ -9,6 +9,7 @@ import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.restore.UndoReport;
 import dev.rekindle.common.ticket.OutputLine;
 import dev.rekindle.common.ticket.OutputLine.TextField;
+import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.restore.rollback.ArchivePods.Outcome;
 import dev.rekindle.controller.restore.rollback.RollbackProgress.OldClusterCheck;
 import dev.rekindle.controller.restore.state.ArchiveReports;
@@ -21,7 +22,9 @@ import dev.rekindle.controller.restore.state.TargetLock;
 import dev.rekindle.controller.restore.state.TargetLock.LockOutcome;
 import dev.rekindle.controller.restore.steps.PodRequests;
 import dev.rekindle.controller.restore.steps.StopClientsStep;
+import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.StatusText;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -39,12 +42,14 @@ import java.util.stream.Stream;
 public final class UndoStep {
     private static final String CAUSE = "undone by the user";
 
+    private final KubernetesClient client;
     private final TargetLock locks;
     private final ArchivePods pods;
     private final RunningMembers members;
     private final Clock clock;
 
-    public UndoStep(TargetLock locks, ArchivePods pods, MemberConnector etcd, Clock clock) {
+    public UndoStep(KubernetesClient client, TargetLock locks, ArchivePods pods, MemberConnector etcd, Clock clock) {
+        this.client = client;
         this.locks = locks;
         this.pods = pods;
         this.members = new RunningMembers(etcd);
@@ -78,7 +83,12 @@ public final class UndoStep {
             recordAcceptance(draft);
             draft.transition(RestorePhase.CANCELLED, Reason.CANCELLED, CAUSE);
         } else {
-            UndoPolicy.findObstacle(context).ifPresentOrElse(cause -> refuse(draft, cause), () -> accept(context));
+            try {
+                AdmissionPolicies.requireForRequest(client, context.restore().getSpec());
+                UndoPolicy.findObstacle(context).ifPresentOrElse(cause -> refuse(draft, cause), () -> accept(context));
+            } catch (ProblemException e) {
+                refuse(draft, e.userMessage());
+            }
         }
         return true;
     }

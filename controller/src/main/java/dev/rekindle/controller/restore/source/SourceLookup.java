@@ -104,6 +104,9 @@ final class SourceLookup {
     }
 
     FoundSource latest(SourceRequest request, RestoreSource.Latest latest) throws ProblemException, IOException {
+        if (!request.sourceNamespace().equals(request.namespace())) {
+            AdmissionPolicies.requireAccessChecked(client, "source.latest.namespace");
+        }
         Instant before = requireNonNullElse(latest.before(), Instant.MAX);
         return latest.destination() == null
                 ? latestBackup(request, latest, before)

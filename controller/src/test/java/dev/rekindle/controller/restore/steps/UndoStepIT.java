@@ -7,10 +7,12 @@ import dev.rekindle.api.restore.ArchiveReport;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.UndoReport;
+import dev.rekindle.controller.MissingBinding;
 import dev.rekindle.controller.restore.state.RestoreStatusDraft;
 import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -124,6 +126,23 @@ class UndoStepIT {
             assertRefused(restore, "there is no old data of ec-0");
 
             assertThat(restore.status().phase()).isEqualTo(RestorePhase.RESTORING);
+        }
+    }
+
+    @Slow
+    @Test
+    void refusesRequestsWhileTheirPolicyIsMissing() throws Exception {
+        var fixture = new OwnerFixture(installed, etcd, SimulatedOwner.PLAIN_SET);
+        try (var restore = new SimulatedRestore(fixture);
+                var _ = MissingBinding.of(installed.admin(), "undo-access")) {
+            restore.until("one member to be restored", fixture.volume("ec-0")::isRestored);
+            assertRefused(restore, "undo-access has no binding");
+
+            restore.cancel();
+            restore.runToEnd();
+            restore.request("deleteArchives");
+            restore.until("an answer", () -> restore.status().archiveDeletionTime() != null);
+            assertThat(restore.status().archives().getFirst().message()).contains("undo-access has no binding");
         }
     }
 

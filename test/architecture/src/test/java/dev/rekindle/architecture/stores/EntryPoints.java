@@ -103,7 +103,6 @@ final class EntryPoints implements AutoCloseable {
                 "pvc: {claimName: backups}, signing: {required: true, keySecret: {name: signing}, trustedKeys: [" + key
                         + "]}");
         operator.destination("unsigned", "pvc: {claimName: backups}");
-        operator.installRestorePolicies();
         recovered = EtcdProcess.of(Site.VERSION).start();
     }
 

@@ -71,6 +71,7 @@ final class Operator implements AutoCloseable {
                         List.of()));
         sources = new SnapshotSources(client, destinations);
         installCrds();
+        installPolicies();
     }
 
     private void installCrds() throws IOException {
@@ -146,11 +147,11 @@ final class Operator implements AutoCloseable {
         return server;
     }
 
-    /** Installs the admission policies without which the controller refuses {@code source.object}. */
-    void installRestorePolicies() throws IOException {
+    /** Installs the admission policies without which the controller refuses {@code source.object} and some destinations. */
+    private void installPolicies() throws IOException {
         for (String file : List.of("access.yaml", "controller-only.yaml")) {
             client.resourceList(Files.readString(CRDS.resolveSibling("policy").resolve(file))).items().stream()
-                    .filter(item -> item.getMetadata().getName().matches("(restore-access|controller-only)\\..*"))
+                    .filter(item -> item.getMetadata().getName().matches("(restore-access|destination-access|controller-only)\\..*"))
                     .forEach(item -> created.add(client.resource(item).create()));
         }
     }
