@@ -10,6 +10,7 @@ import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.catalogue.ManifestReader.Reading;
 import dev.rekindle.repository.manifest.ManifestVerifier;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,6 +32,9 @@ import java.util.Objects;
 /** Builds a {@link Catalogue} by listing a prefix and reading every manifest. */
 public final class CatalogueReader {
     private static final int IN_FLIGHT = 8;
+
+    /** Leaves room for the store's prefix and for the names that are derived from a key. Our own keys have at most 650 bytes. */
+    private static final int MAX_KEY_BYTES = 768;
 
     private final ObjectStore store;
     private final ManifestReader manifests;
@@ -64,10 +68,17 @@ public final class CatalogueReader {
             // A store may list an object twice during a write, or wrongly list one outside the prefix.
             page.objects().stream()
                     .filter(object -> prefix.contains(object.key()) && !BackupKeys.isReport(object.key()))
-                    .forEach(object -> objects.put(object.key(), object));
+                    .forEach(object -> {
+                        if (isShort(object.key().value())) {
+                            objects.put(object.key(), object);
+                        } else {
+                            unnameable.add(object.key().value());
+                        }
+                    });
             unnameable.addAll(page.unnameable());
             links.addAll(page.links());
         });
+        logs.removeIf(directory -> !isShort(directory.value()));
         List<StoredObject> records = objects.values().stream()
                 .filter(object -> BackupKeys.isHistoryRecord(object.key()))
                 .toList();
@@ -148,6 +159,10 @@ public final class CatalogueReader {
             throw failure.get();
         }
         return result;
+    }
+
+    private static boolean isShort(String key) {
+        return key.getBytes(StandardCharsets.UTF_8).length <= MAX_KEY_BYTES;
     }
 
     /** Indexes signatures by manifest key. */

@@ -107,6 +107,14 @@ final class ManifestMatcher {
                         new BackupState.ManifestUnreadable(reason, failure),
                         new SignatureCheck.NotChecked(),
                         nameOrStoreTime(first)));
+            case Reading.Untrusted(SignatureCheck.BadSignature bad) ->
+                entries.add(new CatalogueEntry(
+                        object,
+                        Optional.of(manifest),
+                        signature,
+                        new BackupState.ManifestUnreadable(bad.reason(), Optional.empty()),
+                        bad,
+                        nameOrStoreTime(first)));
             case Reading.Parsed parsed -> {
                 BackupState state = state(key, parsed.manifest(), object);
                 Instant time = state instanceof BackupState.ManifestOfAnother

@@ -25,7 +25,7 @@ public final class ManifestReader {
     public sealed interface Reading {
 
         /**
-         * A manifest and the result of its signature check.
+         * A manifest and the result of its signature check, which permits it.
          *
          * @param lossless whether serializing it again gives the same bytes; false if it has fields of a later release
          */
@@ -37,6 +37,9 @@ public final class ManifestReader {
          * @param failure why it could not be checked; empty if it was read and is invalid
          */
         record Unreadable(String reason, Optional<ObjectStoreException> failure) implements Reading {}
+
+        /** The signature is bad, so the content was not parsed. */
+        record Untrusted(SignatureCheck.BadSignature signature) implements Reading {}
     }
 
     /** Creates a reader that checks signatures if a verifier is given. */
@@ -73,6 +76,9 @@ public final class ManifestReader {
                     : Optional.empty();
             SignatureCheck check =
                     verifier.map(keys -> keys.check(json, signed, name)).orElseGet(SignatureCheck.NotChecked::new);
+            if (check instanceof SignatureCheck.BadSignature bad) {
+                return new Reading.Untrusted(bad);
+            }
             Manifest content = ManifestJson.read(json, name);
             return new Reading.Parsed(content, check, Arrays.equals(ManifestJson.write(content), json));
         } catch (ManifestException e) {

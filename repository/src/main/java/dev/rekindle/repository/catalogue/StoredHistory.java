@@ -13,6 +13,7 @@ import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.encoding.Sha256;
 import dev.rekindle.repository.history.HistoryRecord;
+import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.manifest.ManifestException;
 import dev.rekindle.repository.manifest.ManifestJson;
 import dev.rekindle.repository.manifest.ManifestSigner;
@@ -117,6 +118,8 @@ public record StoredHistory(Map<ObjectKey, HistoryRecord> byKey, List<String> ig
         if (json.path("format").asInt() != FORMAT) {
             throw new IllegalArgumentException("it takes a newer version of rekindle");
         }
-        return Content.JSON.treeToValue(json, Content.class).history();
+        HistoryRecord record = Content.JSON.treeToValue(json, Content.class).history();
+        Manifest.Times.requireInRange(record.time());
+        return record;
     }
 }

@@ -261,9 +261,7 @@ public final class BackupCopy {
         Reading reading = new ManifestReader(from, request.signature().checkedBy()).read(manifest, signature);
         return switch (reading) {
             case Reading.Unreadable(String reason, var _) -> throw new CopyException(Reason.SOURCE_INCOMPLETE, reason);
-            case Reading.Parsed parsed
-            when parsed.signature() instanceof BadSignature bad ->
-                throw new CopyException(Reason.SIGNATURE, bad.reason());
+            case Reading.Untrusted(BadSignature bad) -> throw new CopyException(Reason.SIGNATURE, bad.reason());
             case Reading.Parsed parsed
             when !parsed.lossless() && hasUnknownFields(manifest) ->
                 throw new CopyException(

@@ -228,9 +228,21 @@ public record Manifest(
 
     /** The backup's timing. The duration covers streaming, verifying and storing. */
     public record Times(Instant started, Instant finished, long durationMillis) {
+        private static final Instant FIRST = Instant.parse("0000-01-01T00:00:00Z");
+        private static final Instant LAST = Instant.parse("9999-12-31T23:59:59Z");
+
         public Times {
             if (finished.isBefore(started)) {
                 throw new IllegalArgumentException("time.finished is before time.started");
+            }
+            requireInRange(started);
+            requireInRange(finished);
+        }
+
+        /** Rejects a time that RFC 3339 cannot express. Calendars and arithmetic would fail on it later. */
+        public static void requireInRange(Instant time) {
+            if (time.isBefore(FIRST) || time.isAfter(LAST)) {
+                throw new IllegalArgumentException("a time must lie in the years 0 to 9999");
             }
         }
     }

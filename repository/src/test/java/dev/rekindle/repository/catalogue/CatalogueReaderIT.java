@@ -17,6 +17,7 @@ import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.file.FileStoreOptions;
 import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.ForwardingStore;
+import dev.rekindle.repository.MemoryStore;
 import dev.rekindle.repository.StoredBackups;
 import dev.rekindle.repository.catalogue.BackupState.Complete;
 import dev.rekindle.repository.catalogue.BackupState.Foreign;
@@ -327,6 +328,36 @@ class CatalogueReaderIT {
         assertThat(entry(strict.entries(), unsigned.object().value()).explanation())
                 .contains("no signature, and one is required");
         assertThat(strict.summary().suspect()).isEqualTo(2);
+    }
+
+    @Test
+    void believesNothingOfAManifestWithoutItsSignature() throws IOException {
+        TestKey key = TestKey.in(directory, "key");
+        new StoredBackups(store, Optional.of(key.signer())).put("", MONDAY);
+        BackupKeys planted = backups.put("", TUESDAY);
+        Path manifest = store.path(planted.manifest());
+        var verifier = Optional.of(ManifestVerifier.of(List.of(key.publicPem()), Demand.REQUIRED));
+
+        Files.writeString(manifest, Files.readString(manifest).replace("\"format\": 1", "\"format\": 3"));
+        assertThat(new Repository(store, ObjectPrefix.ROOT, verifier, List.of())
+                        .resolve(Selector.LATEST, Set.of())
+                        .time())
+                .isEqualTo(MONDAY);
+
+        BackupKeys unsigned = backups.put("", TUESDAY.plusSeconds(1));
+        assertThat(state(verified(key, Demand.REQUIRED), unsigned.object()).readManifest())
+                .isEmpty();
+    }
+
+    @Test
+    void continuesAfterKeysAtTheLengthLimit() throws IOException {
+        var memory = new MemoryStore(InstantSource.system());
+        new StoredBackups(memory).put("", MONDAY);
+        for (String end : List.of(".manifest.json", ".db", "/change_log/x", ".db.suspect")) {
+            memory.put(new ObjectKey("a".repeat(ObjectKey.MAX_BYTES - end.length()) + end), new byte[1]);
+        }
+
+        assertThat(latest(memory, Instant.MAX)).isEqualTo(MONDAY);
     }
 
     @Test

@@ -85,6 +85,7 @@ class StoredHistoryTest {
             value = {
                 "{\"format\":2}|newer version",
                 "{\"format\":1}|unreadable",
+                "{\"format\":1,\"history\":{\"kind\":\"UNDONE\",\"time\":\"+1000000000-01-01T00:00:00Z\",\"clusterId\":\"a\",\"revision\":0,\"uniqueClusterId\":true}}|years 0 to 9999",
                 "{\"format\":1,\"history\":{\"kind\":\"MOVED\"}}|unreadable"
             })
     void ignoresWhatItDoesNotUnderstand(String line, String reason) throws IOException {

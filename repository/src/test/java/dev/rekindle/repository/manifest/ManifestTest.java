@@ -72,6 +72,7 @@ class ManifestTest {
             "clusterId": "cafe",   | ``                        | source.clusterId: it is missing
             "clusterId": "cafe"    | "clusterId": null        | source.clusterId: it is missing
             "started": "2026       | "started": "yesterday    | time.started: it has the wrong type
+            "finished": "2026      | "finished": "+999999999  | years 0 to 9999
             "started": "2026       | "started": "2036         | time.finished is before
             """)
     void reportsInvalidManifestField(String from, String to, String expected) throws IOException {

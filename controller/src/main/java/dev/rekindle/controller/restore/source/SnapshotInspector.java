@@ -267,7 +267,9 @@ final class SnapshotInspector {
                     .filter(_ -> BackupKeys.isManifest(found.key())
                             || destination.signer().isPresent());
             Manifest manifest = switch (new ManifestReader(destination.store(), verifier).read(found, signature)) {
-                case ManifestReader.Reading.Parsed parsed -> requireValidSignature(parsed);
+                case ManifestReader.Reading.Parsed parsed -> parsed.manifest();
+                case ManifestReader.Reading.Untrusted(SignatureCheck.BadSignature bad) ->
+                    throw new ProblemException(Reason.SIGNATURE_INVALID, "manifest " + key + ": " + bad.reason());
                 case ManifestReader.Reading.Unreadable(String reason, var _) -> throw changed(reason);
             };
             if (!manifest.object().sha256().equals(object.sha256())
@@ -275,14 +277,6 @@ final class SnapshotInspector {
                 throw changed("has different digests");
             }
             return Optional.of(manifest);
-        }
-
-        private Manifest requireValidSignature(ManifestReader.Reading.Parsed parsed) throws ProblemException {
-            if (parsed.signature() instanceof SignatureCheck.BadSignature(String reason)) {
-                throw new ProblemException(
-                        Reason.SIGNATURE_INVALID, "manifest " + object.manifestKey() + ": " + reason);
-            }
-            return parsed.manifest();
         }
 
         private ProblemException changed(String what) {
