@@ -24,6 +24,7 @@ import dev.rekindle.testing.Bytes;
 import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFaultProxy;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -329,6 +330,27 @@ class CopyControllerIT {
         EtcdBackupStatus status = awaitCopy("damaged", "given up", copy -> copy.phase() == BackupPhase.FAILED);
         assertThat(copied(status).reason()).isIn("SnapshotCorrupt", "ObjectChanged");
         assertThat(keys(second)).isEmpty();
+    }
+
+    @Slow
+    @Test
+    void adoptsNoUnsignedCopyIfTheDestinationSigns() {
+        site.secret("signing-key", Map.of("privateKey", SigningKeys.generate().privatePem()));
+        S3Access denied = second.server().access().as(second.server().accessKey(), "wrong-secret-key");
+        String to = site.destination(second, denied, "{from: All}", "signing: {keySecret: {name: signing-key}}");
+        backup("planted", site.destination(first), to);
+        var original = requireNonNull(
+                awaitCopy("planted", "refused", copy -> copy.phase() == BackupPhase.RETRYING).object());
+        String manifest = requireNonNull(original.manifestKey());
+        for (String key : List.of(original.key(), manifest)) {
+            second.server().requests().put(second.name(), "production/" + key, get(first, key));
+        }
+
+        site.changeSecret(to, second.server().secretKey());
+
+        var ended = awaitCopy(
+                "planted", "over", copy -> copy.phase() == BackupPhase.FAILED || copy.phase() == BackupPhase.COMPLETED);
+        assertThat(ended.copies().getFirst().message()).contains("has no signature");
     }
 
     /** As a copy leaves it that is cut off between its signature and its manifest, while another removes the object. */

@@ -17,10 +17,12 @@ import dev.rekindle.api.destination.DiscoveryReport;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.manifest.ManifestJson;
+import dev.rekindle.repository.manifest.SigningKeys;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
 import dev.rekindle.testing.fault.HttpReply;
@@ -34,6 +36,7 @@ import dev.rekindle.testing.store.StoreServer;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -154,6 +157,23 @@ class DiscoveryIT {
         site.delete("nightly");
         site.awaitGone("nightly", PATIENCE);
         assertThat(keys(bucket)).isEmpty();
+    }
+
+    @Slow
+    @Test
+    void ignoresWrongMarkIfSignaturesAreRequired(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+        SigningKeys keys = SigningKeys.generate();
+        site.secret("marks", Map.of("privateKey", keys.privatePem()));
+        String destination = site.destination(
+                bucket,
+                bucket.server().access(),
+                "{from: All}",
+                "signing: {keySecret: {name: marks}, required: true, trustedKeys: [" + Serialization.asJson(keys.publicPem()) + "]}");
+        String key = requireNonNull(lost("nightly", destination).getStatus().object()).key();
+        bucket.server().requests().put(bucket.name(), "production/" + key + ".suspect", new byte[1]);
+
+        assertThat(discovered(destination, 100).created()).isOne();
+        assertThat(site.get("nightly").getStatus().message()).doesNotContain("suspect");
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.rekindle.repository.catalogue.CatalogueReader;
 import dev.rekindle.repository.catalogue.ManifestReader;
 import dev.rekindle.repository.catalogue.ManifestReader.Reading;
 import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.manifest.SignatureCheck;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,6 +111,10 @@ record StoredArtifacts(OpenDestination destination, String uid, Instant since, P
         if (!entry.get().signatureCheck().permits()) {
             return new Artifact.Foreign(entry.get().explanation());
         }
+        // What is adopted gets signed for copies and in history records.
+        if (destination.signer().isPresent() && entry.get().signatureCheck() instanceof SignatureCheck.Unsigned) {
+            return new Artifact.Foreign("its manifest has no signature, although this destination signs");
+        }
         return switch (entry.get().state()) {
             case BackupState.Complete(Manifest manifest)
             when isOurs(manifest)
@@ -163,9 +168,7 @@ record StoredArtifacts(OpenDestination destination, String uid, Instant since, P
     private Artifact inspectManifest(ObjectKey key, StoredObject manifest, Optional<StoredObject> signature)
             throws IOException {
         Reading reading = new ManifestReader(destination.store(), destination.verifier()).read(manifest, signature);
-        if (!(reading instanceof Reading.Parsed parsed)
-                || !parsed.signature().permits()
-                || !isOurs(parsed.manifest())) {
+        if (!(reading instanceof Reading.Parsed parsed) || !isOurs(parsed.manifest())) {
             return new Artifact.Foreign("a manifest without an object that does not belong to this backup");
         }
         // An attempt from before a change of encoding has another key, which is checked separately.

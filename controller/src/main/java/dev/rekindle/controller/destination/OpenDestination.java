@@ -28,12 +28,15 @@ import dev.rekindle.repository.manifest.ManifestException;
 import dev.rekindle.repository.manifest.ManifestSigner;
 import dev.rekindle.repository.manifest.ManifestVerifier;
 import dev.rekindle.repository.manifest.ManifestVerifier.Demand;
+import dev.rekindle.repository.select.Rule;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * An open store with its encryption and signing keys. Object keys are relative to the destination's prefix. Closing it
@@ -119,6 +122,15 @@ public final class OpenDestination implements AutoCloseable {
                 .isPresent();
     }
 
+    /** Returns these rules for a selection. Marks are not signed, so they are checked if a store's writer must not choose. */
+    public Set<Rule> rules(Rule... others) {
+        var rules = new HashSet<>(List.of(others));
+        if (!requiresSignatures()) {
+            rules.add(Rule.BELIEVE_MARKS);
+        }
+        return rules;
+    }
+
     /**
      * Returns the data key of an object; empty if it is not encrypted.
      *
@@ -194,10 +206,18 @@ public final class OpenDestination implements AutoCloseable {
             Optional<Recipients> recipients = encryption.isPresent()
                     ? Optional.of(recipients(encryption.get().recipients(), "encryption"))
                     : Optional.empty();
+            Optional<ManifestSigner> signer =
+                    signing.isPresent() ? signer(signing.get(), install.namespace()) : Optional.empty();
+            Optional<ManifestVerifier> verifier = signing.isPresent() ? verifier(signing.get()) : Optional.empty();
+            if (verifier.isEmpty() && signer.isPresent()) {
+                // What signs also verifies.
+                verifier = Optional.of(
+                        ManifestVerifier.of(List.of(), List.of(signer.get().publicKeyPem()), Demand.IF_PRESENT));
+            }
             return new OpenDestination.Keys(
                     new ObjectEncoding(compression(spec), recipients),
-                    signing.isPresent() ? signer(signing.get(), install.namespace()) : Optional.empty(),
-                    signing.isPresent() ? verifier(signing.get()) : Optional.empty(),
+                    signer,
+                    verifier,
                     encryption.isPresent() ? privateKeys(encryption.get()) : List.of());
         }
 

@@ -199,12 +199,25 @@ final class DiscoveryScan {
         }
         var recreation = new RecreatedBackup(open.name(), key, manifest, warning);
         Instant stored = entry.object().orElseThrow().lastModified();
-        return recreation
-                .skipReason()
-                .or(() -> recreation.skipReason(stored, clock.instant()))
-                .<Read>map(Read.Unusable::new)
-                .orElseGet(() -> new Read.Backup(
-                        recreation, suspects.contains(key) ? entry.suspect(SuspectMark.REASON) : entry));
+        Optional<String> skipReason = recreation.skipReason().or(() -> recreation.skipReason(stored, clock.instant()));
+        if (skipReason.isPresent()) {
+            return new Read.Unusable(skipReason.get());
+        }
+        return new Read.Backup(recreation, isSuspect(entry) ? entry.suspect(SuspectMark.REASON) : entry);
+    }
+
+    /** Marks are not signed, so they are checked if a store's writer must not decide which backup is the latest. */
+    private boolean isSuspect(CatalogueEntry entry) throws IOException {
+        try {
+            return suspects.contains(entry.key())
+                    && (!open.requiresSignatures()
+                            || SuspectMark.check(open.store(), entry).isPresent());
+        } catch (ObjectStoreException e) {
+            if (e.kind() == ObjectStoreException.Kind.UNAVAILABLE || e.kind() == ObjectStoreException.Kind.INTERRUPTED) {
+                throw e;
+            }
+            return true; // a restore could not read it either
+        }
     }
 
     private void createBackup(RecreatedBackup recreation, CatalogueEntry entry, KnownBackups known) {

@@ -8,6 +8,6 @@ public enum Rule {
     REFUSE_DOUBTFUL_POINT,
     /** All backups are known to be of one etcd, because the operator has taken them itself. */
     ONE_ETCD,
-    /** A suspect mark counts without reading the backup. For the controller, which downloads no snapshot. */
+    /** A suspect mark counts without reading the backup. For the controller, if the destination requires no signatures. */
     BELIEVE_MARKS
 }

@@ -34,7 +34,6 @@ import dev.rekindle.repository.replay.SnapshotBuilder;
 import dev.rekindle.repository.select.Chosen;
 import dev.rekindle.repository.select.RefusalException;
 import dev.rekindle.repository.select.Repository;
-import dev.rekindle.repository.select.Rule;
 import dev.rekindle.repository.select.Selector;
 import dev.rekindle.snapshot.Sizes;
 import dev.rekindle.snapshot.SnapshotReport;
@@ -54,7 +53,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 
 /** Builds, stores and deletes the snapshot of one request. The caller closes the destination. */
@@ -94,7 +92,7 @@ record BuiltSnapshots(SourceRequest request, OpenDestination open) {
             }
             Repository repository = repository(directory, base, point);
             ChangeLog log = repository.log(directory);
-            return repository.read(new Selector.At(point), Set.of(Rule.BELIEVE_MARKS), chosen -> {
+            return repository.read(new Selector.At(point), open.rules(), chosen -> {
                 ReplayPlan plan = chosen.replay().orElseThrow();
                 try {
                     requireSpace(scratch, SnapshotBuilder.scratchBytes(log, plan));
@@ -224,7 +222,8 @@ record BuiltSnapshots(SourceRequest request, OpenDestination open) {
                 subject,
                 new Manifest.Times(now, now, 0),
                 tool);
-        var publication = new Publication(open.store(), open.signer());
+        // Unless signatures are required, the base and the changes may have had none.
+        var publication = new Publication(open.store(), open.signer().filter(_ -> open.requiresSignatures()));
         publication.prove(stored, form.size(), form.sha256());
         publication.write(keys, manifest);
         var object = new StoredObjectReport(

@@ -24,6 +24,7 @@ import dev.rekindle.repository.log.RestoreWindow;
 import dev.rekindle.repository.select.Chosen;
 import dev.rekindle.repository.select.RefusalException;
 import dev.rekindle.repository.select.Repository;
+import dev.rekindle.repository.select.Rule;
 import dev.rekindle.repository.select.Selector;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Finds the changes that a restore applies to a full backup: those of a change log, or etcd-druid's. */
@@ -62,7 +64,7 @@ record ReplayLookup(KubernetesClient client, Destinations destinations, SourceLo
                 var _ = destinations.acquirePermit(open)) {
             var warnings = new ArrayList<String>();
             Repository repository = lookup.repository(open, namespace, place.cluster(), warnings);
-            Chosen chosen = resolve(repository, request, point, running, warnings);
+            Chosen chosen = resolve(repository, open.rules(Rule.REFUSE_DOUBTFUL_POINT), request, point, running, warnings);
             if (point.timeline() == null && !place.byUrls()) {
                 String base = chosen.backup().key().value();
                 SourceKind.requireToFit(
@@ -120,6 +122,7 @@ record ReplayLookup(KubernetesClient client, Destinations destinations, SourceLo
 
     private static Chosen resolve(
             Repository repository,
+            Set<Rule> rules,
             SourceRequest request,
             PointInTime point,
             Optional<EtcdState> running,
@@ -129,12 +132,13 @@ record ReplayLookup(KubernetesClient client, Destinations destinations, SourceLo
         if (time == null) {
             return resolve(
                     repository,
+                    rules,
                     point.revision() == null
                             ? new RestorePoint.AtEnd()
                             : new RestorePoint.AtRevision(point.revision(), Optional.ofNullable(point.timeline())));
         }
         try {
-            return resolve(repository, new RestorePoint.AtTime(time));
+            return resolve(repository, rules, new RestorePoint.AtTime(time));
         } catch (RefusalException e) {
             if (e.kind() != RefusalException.Kind.AFTER_THE_END) {
                 throw e;
@@ -148,7 +152,7 @@ record ReplayLookup(KubernetesClient client, Destinations destinations, SourceLo
             if (running.isPresent()
                     && running.get().revision() == last.lastRevision()
                     && !time.isAfter(Instant.parse(request.owner().getMetadata().getCreationTimestamp()))) {
-                Chosen end = resolve(repository, new RestorePoint.AtEnd());
+                Chosen end = resolve(repository, rules, new RestorePoint.AtEnd());
                 if (end.replay().map(ReplayPlan::timeline).equals(Optional.of(last.timeline()))
                         && running.get()
                                 .equals(new EtcdState(end.manifest().source().clusterId(), end.revision()))) {
@@ -166,8 +170,8 @@ record ReplayLookup(KubernetesClient client, Destinations destinations, SourceLo
         }
     }
 
-    private static Chosen resolve(Repository repository, RestorePoint point) throws IOException {
-        return repository.resolve(new Selector.At(point), SourceLookup.RULES);
+    private static Chosen resolve(Repository repository, Set<Rule> rules, RestorePoint point) throws IOException {
+        return repository.resolve(new Selector.At(point), rules);
     }
 
     /** Adds etcd-druid's delta snapshots to an object, if the restore asks for them. */

@@ -64,7 +64,6 @@ final class SourceLookup {
     static final String OTHER_NAMESPACE_HINT =
             "; for a backup of another namespace, use latest.namespace or source.object";
 
-    static final Set<Rule> RULES = Set.of(Rule.REFUSE_DOUBTFUL_POINT, Rule.BELIEVE_MARKS);
     private static final String OTHER_BACKUP_HINT = "name the backup, or set latest.before";
     private static final Comparator<EtcdBackup> NEWEST_FIRST = Comparator.comparing(SourceLookup::completion)
             .thenComparing(backup -> backup.getMetadata().getName())
@@ -199,7 +198,7 @@ final class SourceLookup {
                 .map(resource)
                 .map(SourceKind::of)
                 .toList();
-        Set<Rule> rules = EnumSet.copyOf(RULES);
+        Set<Rule> rules = EnumSet.of(Rule.REFUSE_DOUBTFUL_POINT, Rule.BELIEVE_MARKS);
         if (!DiscoveryLabels.isDiscovered(newest.get())) {
             rules.add(Rule.ONE_ETCD);
         }
@@ -316,8 +315,9 @@ final class SourceLookup {
             var warnings = new ArrayList<String>();
             Repository repository = repository(open, request.sourceNamespace(), etcd, warnings);
             List<SourceKind.Backup> kinds = SourceKind.of(repository.catalogue(), before);
+            Set<Rule> rules = open.rules(Rule.REFUSE_DOUBTFUL_POINT);
             try {
-                Chosen chosen = repository.resolve(new Selector.Latest(before), RULES);
+                Chosen chosen = repository.resolve(new Selector.Latest(before), rules);
                 SourceKind.requireToFit(chosen.backup().key().value(), kinds, request, OTHER_BACKUP_HINT);
                 return FoundSource.of(destination, chosen, warnings);
             } catch (RefusalException e) {
@@ -327,7 +327,7 @@ final class SourceLookup {
                 }
                 throw RefusalProblems.of(
                         e,
-                        one -> byTime(repository, one)
+                        one -> byTime(repository, rules, one)
                                 .orElse(RefusalProblems.byObject(
                                         destination, one.source().name())));
             }
@@ -335,10 +335,10 @@ final class SourceLookup {
     }
 
     /** Returns a limit that selects a backup, if there is one. Unlike a key, it needs no right to read the whole destination. */
-    private static Optional<String> byTime(Repository repository, Candidate backup) {
+    private static Optional<String> byTime(Repository repository, Set<Rule> rules, Candidate backup) {
         Instant before = backup.source().to().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
         try {
-            return Optional.of(repository.resolve(new Selector.Latest(before), RULES))
+            return Optional.of(repository.resolve(new Selector.Latest(before), rules))
                     .filter(chosen ->
                             chosen.backup().key().value().equals(backup.source().name()))
                     .map(_ -> "latest.before: " + before + " (--before " + before + ")");

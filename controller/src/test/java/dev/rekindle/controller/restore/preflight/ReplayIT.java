@@ -341,6 +341,19 @@ class ReplayIT {
         assertRefused(point(""), Reason.ENCRYPTION_KEY_UNAVAILABLE, "privateKeySecret");
     }
 
+    @Slow
+    @Test
+    void signsNoSnapshotThatMayBeOfUnsignedChanges() throws Exception {
+        replays.record();
+        createSecret("signing", Map.of("privateKey", SigningKeys.generate().privatePem()));
+        patchDestination(Map.of("signing", Map.of("keySecret", Map.of("name", "signing"))));
+        replays.startController();
+
+        assertRestores(restore(point(AT_20_SECONDS), ""), 2, 1_000_000_005);
+
+        assertThat(replays.builtKeys()).hasSize(2);
+    }
+
     @Core
     @Test
     void refusesOnlyTheNewFieldUnderOlderPolicies() throws ProblemException {

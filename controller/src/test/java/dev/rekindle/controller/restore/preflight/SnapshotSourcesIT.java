@@ -16,6 +16,7 @@ import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.repository.manifest.ControlPlane;
 import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.manifest.SigningKeys;
 import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.PreparedSnapshot;
@@ -36,6 +37,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -141,6 +143,40 @@ class SnapshotSourcesIT {
         assertThat(refusalOf(
                         "misplaced", "{latest: {cluster: etcd, destination: {name: " + fixture.namespace() + "}}}"))
                 .isEqualTo(Reason.BACKUP_NOT_FOUND);
+    }
+
+    @Test
+    void checksASuspectMarkIfSignaturesAreRequired() throws ProblemException {
+        signWith(keys -> ", required: true, trustedKeys: [" + Serialization.asJson(keys.publicPem()) + "]");
+        StoredObjectReport stored = fixture.storeSnapshot("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
+        put(stored.key() + ".suspect", new byte[1]);
+        String latest = "{latest: {cluster: etcd, destination: {name: " + fixture.namespace() + "}}}";
+
+        assertThat(fixture.sources().choose(of("marked", latest), Optional.empty()).object().key())
+                .isEqualTo(stored.key());
+    }
+
+    @Test
+    void verifiesWithTheSigningKeyIfNoneIsTrusted() {
+        signWith(_ -> "");
+        StoredObjectReport stored = fixture.storeSnapshot("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
+        String key = String.valueOf(stored.manifestKey());
+        String manifest = new String(bucket.server().requests().get(bucket.name(), key), StandardCharsets.UTF_8);
+        put(key, manifest.replace("cafe", "beef").getBytes(StandardCharsets.UTF_8));
+
+        assertThat(refusal(stored.key(), "")).isEqualTo(Reason.SIGNATURE_INVALID);
+    }
+
+    private void signWith(Function<SigningKeys, String> more) {
+        SigningKeys keys = SigningKeys.generate();
+        fixture.create("apiVersion: v1\nkind: Secret\nmetadata: {name: signing}\nstringData: {privateKey: "
+                + Serialization.asJson(keys.privatePem()) + "}");
+        Object spec = Serialization.unmarshal(
+                "spec: {signing: {keySecret: {name: signing}" + more.apply(keys) + "}}", Object.class);
+        fixture.admin()
+                .resources(EtcdBackupDestination.class)
+                .withName(fixture.namespace())
+                .patch(PatchContext.of(PatchType.JSON_MERGE), Serialization.asJson(spec));
     }
 
     @Test

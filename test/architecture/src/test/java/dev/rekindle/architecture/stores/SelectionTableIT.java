@@ -65,10 +65,10 @@ class SelectionTableIT {
             two etcds           | end           | BackupAmbiguous   | BackupAmbiguous   | BackupAmbiguous   | fails | BackupAmbiguous | ForeignCluster
             two etcds           | time of a     | BackupAmbiguous   | BackupAmbiguous   | BackupAmbiguous   | fails | BackupAmbiguous | ForeignCluster
 
-            # The operator's lookup reads no snapshot (Rule.BELIEVE_MARKS), so only its Job notices a damaged base.
+            # The operator's lookup reads a snapshot only to check its mark, so only its Job notices a damaged base.
             b unsigned          | latest        | a!                | a!                | a!                | a!    | a!              | a!
             b suspect           | latest        | a!                | a!                | a!                | a!    | a!              | a!
-            b wrongly marked    | latest        | b                 | b                 | b                 | b     | b               | a!
+            b wrongly marked    | latest        | b                 | b                 | b                 | b     | b               | b
             base b damaged      | end           | c!                | c!                | c!                | c!    | c!              | c
             a without manifest  | a by its URL  | BackupNotVerified | BackupNotVerified | BackupNotVerified | fails | a               | ManifestNotFound
             """;
