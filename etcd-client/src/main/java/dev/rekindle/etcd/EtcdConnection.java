@@ -132,9 +132,15 @@ public final class EtcdConnection implements AutoCloseable {
         return SnapshotStream.open(calls, limits);
     }
 
-    /** Watches all keys from a revision on. The caller closes the result. */
-    public EtcdWatch watch(long revision, int maxMessageBytes, EtcdWatch.Listener listener) throws EtcdException {
-        return new EtcdWatch(calls, revision, maxMessageBytes, listener);
+    /**
+     * Watches all keys from a revision on. The caller closes the result.
+     *
+     * @param fragments makes etcd split responses at its {@code --max-request-bytes}. That takes it a time that grows
+     *     with the square of the events in a fragment, so ask for it only after an oversized response.
+     */
+    public EtcdWatch watch(long revision, int maxMessageBytes, boolean fragments, EtcdWatch.Listener listener)
+            throws EtcdException {
+        return new EtcdWatch(calls, revision, maxMessageBytes, fragments, listener);
     }
 
     /** Closes the channel. Running calls fail. */

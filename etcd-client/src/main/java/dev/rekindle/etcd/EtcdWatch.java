@@ -3,107 +3,95 @@ package dev.rekindle.etcd;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.DiscardUnknownFieldsParser;
-import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.ExtensionRegistryLite;
+import com.google.protobuf.Parser;
+import com.google.protobuf.UnknownFieldSet;
+import com.google.protobuf.WireFormat;
 import io.etcd.jetcd.ByteSequence;
-import io.etcd.jetcd.Client;
-import io.etcd.jetcd.Watch;
+import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.WatchCreateRequest;
+import io.etcd.jetcd.api.WatchGrpc;
+import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
-import io.etcd.jetcd.common.exception.CompactedException;
-import io.etcd.jetcd.options.WatchOption;
-import io.etcd.jetcd.watch.WatchEvent;
 import io.grpc.CallOptions;
-import io.grpc.Channel;
 import io.grpc.ClientCall;
-import io.grpc.ClientInterceptor;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A watch of all keys. It ends at its first failure, because jetcd skips revisions when it reconnects. */
+/** A watch of all keys. It ends at its first failure, and reads no further while its listener blocks. */
 public final class EtcdWatch implements AutoCloseable {
     static final ByteSequence ZERO = ByteSequence.from(new byte[1]);
 
     /** The end of gRPC's own message. */
     private static final String TOO_LARGE = "exceeds maximum size";
 
-    /** An event counts as at least this many bytes, because its objects take more heap than its encoding. */
-    private static final int MIN_EVENT_BYTES = 128;
+    /** Makes a member without a leader end the watch. */
+    private static final Metadata.Key<String> REQUIRE_LEADER =
+            Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** All watches share one thread, so the heap holds one decoded response at a time. */
-    private static final Executor DECODER = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("etcd-watch").daemon().factory());
+    // jetcd's rpc.proto lacks the field "fragment" of WatchCreateRequest and WatchResponse.
+    private static final int REQUEST_FRAGMENT = 8;
+    private static final int RESPONSE_FRAGMENT = 7;
+
+    private static final Parser<Event> EVENT = DiscardUnknownFieldsParser.wrap(Event.parser());
+    private static final Executor THREADS = Executors.newVirtualThreadPerTaskExecutor();
+
+    /** Decoding copies a value several times, so watches take turns. */
+    private static final Object DECODING = new Object();
 
     /** An event, with the value of the row that etcd wrote for it. */
     public record Row(long revision, boolean deletion, long lease, ByteString bytes) {}
 
-    /** Receives the responses. It must not block. */
+    /** Receives the responses, one call at a time. */
     public interface Listener {
-        /** Receives whole revisions, or no rows when etcd has created the watch. */
+        /** Makes room for a row of the next revision, and may block until there is some. An exception ends the watch. */
+        void reserve(Row row) throws IOException;
+
+        /** Receives one whole revision, or no rows when etcd has created the watch. */
         void received(List<Row> rows);
 
         /** Receives the failure, after which nothing follows. */
         void failed(EtcdException failure);
     }
 
-    private final AtomicBoolean ended = new AtomicBoolean();
-    private final Client client;
+    private final GrpcCalls calls;
+    private final Listener listener;
+    private final ClientCall<WatchRequest, WatchResponse> call;
+    private List<Row> rows = new ArrayList<>();
+    private boolean isFragment;
 
-    EtcdWatch(GrpcCalls calls, long revision, int maxBytes, Listener listener) throws EtcdException {
-        Channel channel = calls.authenticated();
-        client = JetcdCalls.client(new ClientInterceptor() {
-            @Override
-            public <Q, A> ClientCall<Q, A> interceptCall(
-                    MethodDescriptor<Q, A> method, CallOptions options, Channel unused) {
-                // An expired deadline keeps jetcd's reconnect from reaching etcd.
-                CallOptions once = ended.get() ? options.withDeadlineAfter(Duration.ZERO) : options;
-                return channel.newCall(
-                        method.toBuilder()
-                                .setResponseMarshaller(new Bounded<>(method.getResponseMarshaller(), maxBytes))
-                                .build(),
-                        once.withExecutor(DECODER).withMaxInboundMessageSize(maxBytes));
-            }
-        });
-        Consumer<Throwable> fail = failure -> {
-            if (!ended.getAndSet(true)) {
-                listener.failed(
-                        failure instanceof CompactedException
-                                ? new EtcdException(
-                                        EtcdException.Kind.COMPACTED,
-                                        calls.endpoint(),
-                                        "a compaction cancelled the watch")
-                                : calls.explain("watch all keys", withStatus(failure)));
-            }
-        };
-        client.getWatchClient()
-                .watch(
-                        ZERO,
-                        WatchOption.builder()
-                                .withRange(ZERO)
-                                .withRevision(revision)
-                                .withRequireLeader(true)
-                                .withCreateNotify(true)
-                                .build(),
-                        Watch.listener(
-                                response -> {
-                                    if (!ended.get()) {
-                                        listener.received(response.getEvents().stream()
-                                                .map(EtcdWatch::row)
-                                                .toList());
-                                    }
-                                },
-                                fail,
-                                () -> fail.accept(new IOException("etcd ended the stream"))));
+    EtcdWatch(GrpcCalls calls, long revision, int maxBytes, boolean fragments, Listener listener) throws EtcdException {
+        this.calls = calls;
+        this.listener = listener;
+        var method = WatchGrpc.getWatchMethod();
+        call = calls.authenticated()
+                .newCall(
+                        method.toBuilder().setResponseMarshaller(new Reader()).build(),
+                        CallOptions.DEFAULT.withExecutor(THREADS).withMaxInboundMessageSize(maxBytes));
+        var headers = new Metadata();
+        headers.put(REQUIRE_LEADER, "true");
+        call.start(new Responses(), headers);
+        ByteString all = ByteString.copyFrom(ZERO.getBytes());
+        var fragment = UnknownFieldSet.Field.newBuilder().addVarint(fragments ? 1 : 0).build();
+        call.sendMessage(WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder()
+                        .setKey(all)
+                        .setRangeEnd(all)
+                        .setStartRevision(revision)
+                        .setUnknownFields(UnknownFieldSet.newBuilder().addField(REQUEST_FRAGMENT, fragment).build()))
+                .build());
+        call.request(1);
     }
 
     /** Returns whether a watch failed because a response was over its limit. */
@@ -112,62 +100,95 @@ public final class EtcdWatch implements AutoCloseable {
                 .anyMatch(cause -> String.valueOf(cause.getMessage()).contains(TOO_LARGE));
     }
 
-    /** Restores the text of a status, of which jetcd keeps only message and cause. */
-    private static Throwable withStatus(Throwable failure) {
-        String text = String.valueOf(failure.getMessage());
-        return Status.UNKNOWN
-                .withDescription(text.substring(Math.max(0, text.indexOf("etcdserver:"))))
-                .withCause(failure)
-                .asException();
+    private static Row readRow(CodedInputStream in) throws IOException {
+        synchronized (DECODING) {
+            Event event = in.readMessage(EVENT, ExtensionRegistryLite.getEmptyRegistry());
+            KeyValue changed = event.getKv();
+            boolean deletion = event.getType() == Event.EventType.DELETE;
+            KeyValue row =
+                    deletion ? KeyValue.newBuilder().setKey(changed.getKey()).build() : changed;
+            return new Row(changed.getModRevision(), deletion, row.getLease(), row.toByteString());
+        }
     }
 
-    private static Row row(WatchEvent event) {
-        var changed = event.getKeyValue();
-        boolean deletion = event.getEventType() == WatchEvent.EventType.DELETE;
-        var row = KeyValue.newBuilder()
-                .setKey(UnsafeByteOperations.unsafeWrap(changed.getKey().getBytes()));
-        if (!deletion) {
-            row.setCreateRevision(changed.getCreateRevision())
-                    .setModRevision(changed.getModRevision())
-                    .setVersion(changed.getVersion())
-                    .setValue(UnsafeByteOperations.unsafeWrap(changed.getValue().getBytes()))
-                    .setLease(changed.getLease());
+    private void add(Row row) throws IOException {
+        if (!rows.isEmpty() && rows.getLast().revision() != row.revision()) {
+            passOn();
         }
-        return new Row(
-                changed.getModRevision(), deletion, row.getLease(), row.build().toByteString());
+        listener.reserve(row);
+        rows.add(row);
+    }
+
+    private void passOn() {
+        listener.received(rows);
+        rows = new ArrayList<>();
     }
 
     @Override
     public void close() {
-        ended.set(true);
-        client.close();
+        call.cancel("the watch is closed", null);
     }
 
-    /** Refuses a response of so many small fields that their objects would exhaust the heap. */
-    private record Bounded<A>(MethodDescriptor.Marshaller<A> plain, int maxBytes)
-            implements MethodDescriptor.Marshaller<A> {
+    /** Passes the events on while it reads them, because those of a whole response could exhaust the heap. */
+    private final class Reader implements MethodDescriptor.Marshaller<WatchResponse> {
         @Override
-        public InputStream stream(A value) {
-            return plain.stream(value);
+        public InputStream stream(WatchResponse response) {
+            return response.toByteString().newInput();
         }
 
         @Override
-        @SuppressWarnings("unchecked") // The client makes no other call.
-        public A parse(InputStream stream) {
+        public WatchResponse parse(InputStream stream) {
+            var in = CodedInputStream.newInstance(stream);
+            var rest = WatchResponse.newBuilder();
+            isFragment = false;
             try {
-                byte[] bytes = stream.readNBytes(stream.available());
-                var fields = CodedInputStream.newInstance(bytes);
-                for (int left = maxBytes / MIN_EVENT_BYTES; !fields.isAtEnd(); left--) {
-                    if (left == 0) {
-                        throw new IOException("the response " + TOO_LARGE);
+                for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+                    switch (WireFormat.getTagFieldNumber(tag)) {
+                        case WatchResponse.EVENTS_FIELD_NUMBER -> add(readRow(in));
+                        case RESPONSE_FRAGMENT -> isFragment = in.readBool();
+                        case WatchResponse.CANCELED_FIELD_NUMBER -> rest.setCanceled(in.readBool());
+                        case WatchResponse.CANCEL_REASON_FIELD_NUMBER -> rest.setCancelReason(in.readString());
+                        case WatchResponse.COMPACT_REVISION_FIELD_NUMBER -> rest.setCompactRevision(in.readInt64());
+                        default -> in.skipField(tag);
                     }
-                    fields.skipField(fields.readTag());
                 }
-                return (A)
-                        DiscardUnknownFieldsParser.wrap(WatchResponse.parser()).parseFrom(bytes);
+                return rest.build();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
+        }
+    }
+
+    private final class Responses extends ClientCall.Listener<WatchResponse> {
+        private boolean cancelled;
+
+        @Override
+        public void onMessage(WatchResponse response) {
+            cancelled = response.getCanceled() || response.getCompactRevision() != 0;
+            if (response.getCompactRevision() != 0) {
+                listener.failed(new EtcdException(
+                        EtcdException.Kind.COMPACTED, calls.endpoint(), "a compaction cancelled the watch"));
+            } else if (cancelled) {
+                String reason = response.getCancelReason();
+                fail(Status.UNKNOWN.withDescription(reason.substring(Math.max(0, reason.indexOf("etcdserver:")))));
+            } else {
+                // A fragment can end in the middle of a revision.
+                if (!isFragment) {
+                    passOn();
+                }
+                call.request(1);
+            }
+        }
+
+        @Override
+        public void onClose(Status status, Metadata trailers) {
+            if (!cancelled) {
+                fail(status.isOk() ? Status.UNKNOWN.withDescription("etcd ended the stream") : status);
+            }
+        }
+
+        private void fail(Status status) {
+            listener.failed(calls.explain("watch all keys", status.asException()));
         }
     }
 }

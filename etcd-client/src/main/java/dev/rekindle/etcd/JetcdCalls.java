@@ -37,7 +37,7 @@ final class JetcdCalls {
     }
 
     /** Creates a client whose own channel gets no call, and so never resolves its target or connects. */
-    static Client client(ClientInterceptor route) {
+    private static Client client(ClientInterceptor route) {
         return Client.builder()
                 .target("dns:///unused.invalid")
                 .interceptor(route)

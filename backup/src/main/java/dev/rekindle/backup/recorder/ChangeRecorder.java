@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects to one member after another, and decides whether the timeline continues or a new one starts. */
 final class ChangeRecorder {
+    /** etcd does not split a response that is ready before it has confirmed the watch, so one failure decides nothing. */
+    private static final int MAX_LARGE_RESPONSES = 3;
+
     private final Config config;
     private final RecorderOptions options;
     private final RecorderState state;
@@ -35,6 +38,7 @@ final class ChangeRecorder {
     private Optional<String> cause = Optional.empty();
     private boolean loaded;
     private int member;
+    private int largeResponses;
 
     ChangeRecorder(
             Config config,
@@ -65,16 +69,20 @@ final class ChangeRecorder {
                 }
             } catch (EndedException e) {
                 end(String.valueOf(e.getMessage()));
+            } catch (WatchSession.ResponseTooLargeException _) {
+                if (++largeResponses > MAX_LARGE_RESPONSES) {
+                    end(WatchSession.OVERSIZED);
+                }
             } catch (WatchSession.QueueFullException e) {
                 state.report(Part.WATCH, e);
-                state.await(Duration.ofMinutes(1), () -> uploader.isIdle() || state.isFailing(Part.STORE));
-                if (uploader.isIdle()) {
+                if (uploader.drain()) {
                     pause(options.retryInterval());
                 } else {
                     uploader.discard();
                     end("the store did not accept changes for too long");
                 }
             } catch (IOException | RuntimeException e) {
+                largeResponses = 0;
                 state.report(Part.WATCH, e);
                 pause(connectDelay.next());
             }
@@ -92,6 +100,7 @@ final class ChangeRecorder {
             cause = Optional.of(why);
         }
         timeline = null;
+        largeResponses = 0;
         String message = why + "; a new timeline starts, with a full backup";
         if (state.isFailing(Part.WATCH)) {
             state.event(message);
@@ -146,7 +155,7 @@ final class ChangeRecorder {
                     var mark = new TimeMark(sent, options.clock().instant(), revision, 0, 0);
                     Timeline current = timelineAt(mark, etcd.maintenance().status());
                     answered = true;
-                    new WatchSession(options, state, uploader, etcd, current).run(revision);
+                    new WatchSession(options, state, uploader, etcd, current, largeResponses > 0).run(revision);
                     return;
                 } catch (EtcdException e) {
                     if (answered) {

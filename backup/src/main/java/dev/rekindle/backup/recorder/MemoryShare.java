@@ -9,6 +9,9 @@ final class MemoryShare {
     /** Busy recorders cannot take this from a quiet one. */
     private static final long GUARANTEED = 64 << 10;
 
+    /** Holds the largest value that etcd accepts by default. A recorder that has nothing else always gets it. */
+    static final long ONE_VALUE = 2 << 20;
+
     private static final AtomicLong USED = new AtomicLong();
 
     private final long limit;
@@ -21,7 +24,7 @@ final class MemoryShare {
 
     /** Grants up to half of what the others have left. */
     synchronized boolean tryAdd(long bytes) {
-        long allowed = Math.max(GUARANTEED, (TOTAL - USED.get() + held) / 2);
+        long allowed = Math.max(held == 0 ? ONE_VALUE : GUARANTEED, (TOTAL - USED.get() + held) / 2);
         if (held + bytes > Math.min(limit, allowed)) {
             return false;
         }

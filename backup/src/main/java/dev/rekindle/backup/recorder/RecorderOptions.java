@@ -16,7 +16,7 @@ import java.time.InstantSource;
  * @param retryInterval the first delay after a failure; all back-offs are multiples of it
  * @param callTimeout how long a connected member may take to answer before the next one is tried
  * @param maxCatchUp the most revisions to fetch after a pause; etcd blocks writes while it reads them
- * @param maxMessageBytes the largest response of the watch; twice as much may wait for the store
+ * @param maxMessageBytes the size limit of one revision, which has at most a 128th as many changes; twice as much may wait for the store
  */
 @RecordBuilder
 public record RecorderOptions(
@@ -32,7 +32,7 @@ public record RecorderOptions(
         int maxMessageBytes,
         InstantSource clock)
         implements RecorderOptionsBuilder.With {
-    /** Stores changes every five seconds. A response may take 64 MiB, or a sixteenth of the heap if that is less. */
+    /** Stores changes every five seconds. A revision may take 64 MiB, or a sixteenth of the heap if that is less. */
     public static final RecorderOptions DEFAULTS = new RecorderOptions(
             Duration.ofSeconds(1),
             Duration.ofSeconds(5),

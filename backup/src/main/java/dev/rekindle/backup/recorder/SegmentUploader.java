@@ -45,6 +45,15 @@ final class SegmentUploader {
         return queue.isEmpty();
     }
 
+    /** Waits until all is stored, however slowly. Returns false if the store fails, or takes no segment for a minute. */
+    boolean drain() throws InterruptedException {
+        for (int before = Integer.MAX_VALUE; !isIdle() && queue.size() < before; ) {
+            before = queue.size();
+            state.await(Duration.ofMinutes(1), () -> isIdle() || state.isFailing(Part.STORE));
+        }
+        return isIdle();
+    }
+
     /** Drops the newest first, so that a running upload leaves no hole. */
     void discard() {
         List.copyOf(queue).reversed().forEach(this::remove);

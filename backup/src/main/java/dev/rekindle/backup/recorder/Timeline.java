@@ -24,7 +24,9 @@ import java.util.stream.Collectors;
 /** The end of a timeline: what is not in a segment yet. The watch adds changes, and one other thread seals them. */
 final class Timeline {
     private static final long SEAL_BYTES = 8 << 20;
-    private static final long ROW_OVERHEAD = 128;
+
+    /** The heap that a row takes beside its bytes. */
+    static final long ROW_OVERHEAD = 128;
 
     /** Encoding copies a segment several times, so recorders take turns. */
     private static final Object ENCODING = new Object();
@@ -53,6 +55,7 @@ final class Timeline {
     private List<String> fingerprints;
 
     private long pendingBytes;
+    private long reservedBytes;
     private boolean hasNewLease;
     private long changes;
     private long deletions;
@@ -111,8 +114,15 @@ final class Timeline {
                 config.encoding().recipients().isEmpty() ? fingerprints : Fingerprints.of(last, false));
     }
 
-    /** Adds whole revisions. Returns false if there is no memory for them. */
-    synchronized boolean addRows(List<Row> added) throws EndedException {
+    /** Takes the memory for a row of a revision that is still arriving. Returns false if there is none. */
+    synchronized boolean tryReserve(Row row) {
+        boolean granted = memory.tryAdd(cost(row));
+        reservedBytes += granted ? cost(row) : 0;
+        return granted;
+    }
+
+    /** Adds whole revisions, in exchange for the reserved memory. */
+    synchronized void addRows(List<Row> added) throws EndedException {
         long last = revision();
         long bytes = 0;
         for (Row row : added) {
@@ -122,16 +132,14 @@ final class Timeline {
             last = row.revision();
             bytes += cost(row);
         }
-        if (!memory.tryAdd(bytes)) {
-            return false;
-        }
+        memory.add(bytes - reservedBytes);
+        reservedBytes = 0;
         pendingBytes += bytes;
         rows.addAll(added);
         for (Row row : added) {
             // A known lease is read again, because its ID can be reused.
             hasNewLease |= row.lease() != 0 && unreadLeases.add(row.lease()) && !leaseSeconds.containsKey(row.lease());
         }
-        return true;
     }
 
     synchronized void addMark(TimeMark mark) {
@@ -252,8 +260,9 @@ final class Timeline {
         marks.clear();
         checkpoints.clear();
         takeUnreadLeases();
-        memory.add(-pendingBytes);
+        memory.add(-pendingBytes - reservedBytes);
         pendingBytes = 0;
+        reservedBytes = 0;
     }
 
     private static Change change(Row row) {

@@ -10,6 +10,7 @@ import dev.rekindle.repository.log.RestoreWindow;
 import dev.rekindle.repository.log.TimeMark;
 import dev.rekindle.snapshot.HashKv;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,9 +25,26 @@ final class WatchSession implements EtcdWatch.Listener {
     /** The most revisions in one response of etcd. */
     private static final int BATCH_REVISIONS = 1000;
 
+    /** The responses that etcd queues for a watch. If it falls further behind, it becomes a catch-up. */
+    private static final int QUEUED_REVISIONS = 128;
+
+    /** Fits an etcd whose {@code --max-request-bytes} is up to 32 MiB. */
+    private static final int MAX_FRAGMENT_BYTES = 33 << 20;
+
+    /** Other recorders do not signal when they release memory. */
+    private static final Duration MEMORY_POLL_INTERVAL = Duration.ofMillis(100);
+
     private static final int LEASES_AT_ONCE = 64;
     private static final Duration MAX_CLOCK_STEP = Duration.ofMinutes(1);
     private static final Duration WATCH_TIMEOUT = Duration.ofSeconds(30);
+
+    /** etcd is slow to split a response of many small changes. */
+    private static final Duration FRAGMENT_TIMEOUT = Duration.ofMinutes(2);
+
+    /** A response was over the limit, though each of its revisions may be within it. */
+    static final class ResponseTooLargeException extends IOException {
+        private static final long serialVersionUID = 1L;
+    }
 
     /** The changes do not fit in memory until earlier ones are stored. */
     static final class QueueFullException extends IOException {
@@ -43,28 +61,37 @@ final class WatchSession implements EtcdWatch.Listener {
     private final EtcdConnection etcd;
     private final Timeline timeline;
     private final long start;
+    private final boolean fragments;
+    private final Duration watchTimeout;
     private volatile boolean compactedAtStart;
     private volatile boolean created;
     private volatile boolean recognized;
+    private volatile boolean needsMemory;
+    private volatile boolean heldBack;
     private volatile @Nullable IOException failure;
     private long catchUpEnd;
     private Countdown sealDue = Countdown.of(Duration.ZERO);
     private Countdown idleDue = Countdown.of(Duration.ZERO);
-    private Countdown watchDue = Countdown.of(WATCH_TIMEOUT);
+    private volatile Countdown watchDue = Countdown.of(WATCH_TIMEOUT);
     private long awaitedRevision;
+    private long arrivingBytes;
+    private long arrivingRows;
 
     WatchSession(
             RecorderOptions options,
             RecorderState state,
             SegmentUploader uploader,
             EtcdConnection etcd,
-            Timeline timeline) {
+            Timeline timeline,
+            boolean fragments) {
         this.options = options;
         this.state = state;
         this.uploader = uploader;
         this.etcd = etcd;
         this.timeline = timeline;
         this.start = timeline.revision();
+        this.fragments = fragments;
+        this.watchTimeout = fragments ? FRAGMENT_TIMEOUT : WATCH_TIMEOUT;
     }
 
     /** Records until the recorder is closed or fenced. {@code current} is etcd's revision. */
@@ -76,9 +103,11 @@ final class WatchSession implements EtcdWatch.Listener {
         boolean repeats = start > 1 && !compactedAtStart && !skipStart;
         Thread checkpoints =
                 Thread.ofVirtual().unstarted(new CheckpointPoller(options, state, etcd, this::addCheckpoint));
-        try (var _ = etcd.watch(skipStart ? start + 1 : start, options.maxMessageBytes(), this)) {
+        // gRPC holds a whole response outside the heap, for each recorder.
+        int limit = fragments ? Math.max(MAX_FRAGMENT_BYTES, options.maxMessageBytes()) : options.maxMessageBytes() / 2;
+        try (var _ = etcd.watch(skipStart ? start + 1 : start, limit, fragments, this)) {
             boolean mustRepeat = repeats && !timeline.next().lastChanges().isEmpty();
-            if (!state.await(WATCH_TIMEOUT, () -> failure != null || (mustRepeat ? recognized : created))) {
+            if (!state.await(watchTimeout, () -> failure != null || (mustRepeat ? recognized : created))) {
                 throw stalled();
             }
             state.await(
@@ -113,7 +142,7 @@ final class WatchSession implements EtcdWatch.Listener {
                         etcd.maintenance().status(options.callTimeout()).raftIndex());
                 seal(upTo);
             }
-            state.await(markDue.left(), () -> failure != null || state.closing || timeline.isUrgent());
+            state.await(markDue.left(), () -> failure != null || state.closing || timeline.isUrgent() || canFreeMemory());
         }
         if (!state.fenced) {
             mark();
@@ -160,7 +189,7 @@ final class WatchSession implements EtcdWatch.Listener {
         }
         if (timeline.revision() >= awaitedRevision) {
             awaitedRevision = revision;
-            watchDue = Countdown.of(WATCH_TIMEOUT);
+            watchDue = Countdown.of(watchTimeout);
         } else if (watchDue.isOver()) {
             throw stalled();
         }
@@ -194,14 +223,29 @@ final class WatchSession implements EtcdWatch.Listener {
     /** A slow store gets fewer and larger segments. */
     private boolean isSealDue() {
         boolean due = idleDue.isOver()
+                || canFreeMemory()
                 || (sealDue.isOver() && timeline.hasChanges())
                 || timeline.next().marks().getLast().sent().isBefore(state.flushUntil);
         return timeline.isFull() || (due && uploader.isIdle() && timeline.canSeal());
     }
 
+    private boolean canFreeMemory() {
+        return needsMemory
+                && uploader.isIdle()
+                && timeline.revision() > timeline.next().afterRevision();
+    }
+
     private void seal(long upTo) throws IOException {
-        // A compaction between two responses of a catch-up can cut a revision without an error.
         long sealed = timeline.next().afterRevision();
+        if (heldBack) {
+            heldBack = needsMemory;
+            long current = etcd.kv().linearizableRevision(options.callTimeout());
+            if (current - sealed >= QUEUED_REVISIONS) {
+                heldBack = true;
+                catchUpEnd = current + 1;
+            }
+        }
+        // A compaction between two responses of a catch-up can cut a revision without an error.
         if (sealed < catchUpEnd && etcd.kv().isCompacted(sealed, options.callTimeout())) {
             throw new EndedException(COMPACTED);
         }
@@ -236,10 +280,52 @@ final class WatchSession implements EtcdWatch.Listener {
         }
     }
 
+    /** Holds the watch back until earlier changes are stored. */
+    @Override
+    public void reserve(Row row) throws IOException {
+        arrivingBytes += row.bytes().size();
+        arrivingRows++;
+        if (Math.max(arrivingBytes, arrivingRows * Timeline.ROW_OVERHEAD) > options.maxMessageBytes()) {
+            stop(new EndedException(OVERSIZED));
+        }
+        // A row that waits is not counted, so a very large one is fetched again instead.
+        if (!tryReserve(row) && (row.bytes().size() > MemoryShare.ONE_VALUE || !awaitMemory(row))) {
+            stop(new QueueFullException());
+        }
+        requireWatch();
+        watchDue = Countdown.of(watchTimeout);
+    }
+
+    private synchronized boolean tryReserve(Row row) {
+        return failure != null || timeline.tryReserve(row);
+    }
+
+    private boolean awaitMemory(Row row) throws InterruptedIOException {
+        needsMemory = true;
+        heldBack = true;
+        state.signal();
+        // Outlasts the uploader's first four retries.
+        var limit = Countdown.of(options.retryInterval().multipliedBy(16));
+        try {
+            while (!limit.isOver()) {
+                if (state.await(MEMORY_POLL_INTERVAL, () -> tryReserve(row))) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (InterruptedException _) {
+            throw new InterruptedIOException();
+        } finally {
+            needsMemory = false;
+        }
+    }
+
     @Override
     public synchronized void received(List<Row> rows) {
         boolean starting = !recognized;
         created = true;
+        arrivingBytes = 0;
+        arrivingRows = 0;
         try {
             if (failure == null && !rows.isEmpty()) {
                 List<Row> repeated = rows.stream()
@@ -248,11 +334,7 @@ final class WatchSession implements EtcdWatch.Listener {
                 if (starting && !timeline.recognize(repeated, compactedAtStart)) {
                     throw new EndedException("etcd was restored: it has other changes at revision " + start);
                 }
-                if (!timeline.addRows(rows.subList(repeated.size(), rows.size()))) {
-                    throw timeline.hasChanges() || !uploader.isIdle() || !starting
-                            ? new QueueFullException()
-                            : new EndedException(OVERSIZED);
-                }
+                timeline.addRows(rows.subList(repeated.size(), rows.size()));
                 recognized = true;
             }
         } catch (IOException e) {
@@ -268,7 +350,7 @@ final class WatchSession implements EtcdWatch.Listener {
         if (cause.kind() == EtcdException.Kind.COMPACTED) {
             stop(new EndedException(COMPACTED));
         } else {
-            stop(EtcdWatch.isOversized(cause) ? new EndedException(OVERSIZED) : cause);
+            stop(EtcdWatch.isOversized(cause) ? new ResponseTooLargeException() : cause);
         }
     }
 
