@@ -25,6 +25,11 @@ import java.util.stream.Collectors;
 final class Timeline {
     private static final long SEAL_BYTES = 8 << 20;
 
+    // These three keep a header below 1 MiB, the most that a reader accepts.
+    private static final int SEAL_MARKS = 2000;
+    private static final int MAX_LEASES = 8000;
+    private static final int MAX_CHECKPOINTS = 500;
+
     /** The heap that a row takes beside its bytes. */
     static final long ROW_OVERHEAD = 128;
 
@@ -209,7 +214,7 @@ final class Timeline {
         long last = next.afterRevision();
         long bytes = 0;
         takeMarks(last, taken);
-        while (last < upTo && bytes < SEAL_BYTES) {
+        while (last < upTo && bytes < SEAL_BYTES && taken.size() < SEAL_MARKS && leases.size() < MAX_LEASES / 2) {
             last++;
             var revision = new ArrayList<Change>();
             while (!rows.isEmpty() && rows.getFirst().revision() == last) {
@@ -233,9 +238,12 @@ final class Timeline {
                 .withMarks(taken)
                 .withCheckpoints(checkpoints.stream()
                         .filter(hash -> hash.revision() <= end)
+                        .limit(MAX_CHECKPOINTS)
                         .toList())
                 .withLeases(leases.stream()
                         .filter(id -> id != 0)
+                        // Only one revision with thousands of leases gets here. A restore estimates the others.
+                        .limit(MAX_LEASES)
                         .map(id -> new SegmentHeader.LeaseTime(id, leaseSeconds.getOrDefault(id, 0L)))
                         .toList());
         checkpoints.removeAll(header.checkpoints());
