@@ -6,7 +6,6 @@ import dev.rekindle.cli.terminal.OutputClosedException;
 import dev.rekindle.cli.terminal.OutputOptions;
 import dev.rekindle.cli.terminal.Streams;
 import dev.rekindle.cli.terminal.Subcommand;
-import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.common.process.SdkVariables;
 import dev.rekindle.localize.ProcessExit;
@@ -42,7 +41,7 @@ public final class Rekindle {
         LibraryLogs.silence();
         SdkVariables.normalize(System.getenv());
         try (var interrupts = InterruptHandler.listen(Thread.currentThread())) {
-            status = run(List.of(args), Streams.ofProcess(), interrupts::setBehavior);
+            status = run(List.of(args), Streams.ofProcess(), interrupts::setCommand);
         }
         ProcessExit.exit(status);
     }
@@ -62,7 +61,7 @@ public final class Rekindle {
         return run(args, streams, _ -> {});
     }
 
-    private static int run(List<String> args, Streams streams, Consumer<InterruptBehavior> interrupts) {
+    private static int run(List<String> args, Streams streams, Consumer<Subcommand> interrupts) {
         var options = new OutputOptions();
         var console = new Console(streams, options);
         CommandLine root = CommandTree.build(options, console.writer(), expandHelpAndVersion(args));
@@ -70,7 +69,7 @@ public final class Rekindle {
             requireReadable(args);
             Optional<Subcommand> subcommand = parse(root, args);
             if (subcommand.isPresent()) {
-                interrupts.accept(subcommand.get().interruptBehavior());
+                interrupts.accept(subcommand.get());
                 subcommand.get().run(console);
             }
             console.flush();

@@ -78,6 +78,7 @@ final class ChangeRecorder {
                 if (uploader.drain()) {
                     pause(options.retryInterval());
                 } else {
+                    state.event("the queue is full, so its changes are dropped: " + uploader.describeBacklog());
                     uploader.discard();
                     end("the store did not accept changes for too long");
                 }

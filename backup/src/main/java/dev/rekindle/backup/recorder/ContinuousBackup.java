@@ -79,6 +79,7 @@ public final class ContinuousBackup implements AutoCloseable {
     private final SegmentUploader uploader;
     private final Duration callTimeout;
     private final List<Thread> threads;
+    private volatile Optional<String> unstored = Optional.empty();
 
     private ContinuousBackup(Config config, Listener listener) {
         state = new RecorderState(listener);
@@ -124,24 +125,38 @@ public final class ContinuousBackup implements AutoCloseable {
         return summary.status(state);
     }
 
-    /** Stores what is pending and stops, within three call timeouts. */
+    /** Returns what {@link #close} could not store, and why. The listener has got the same message. */
+    public Optional<String> unstored() {
+        return unstored;
+    }
+
+    /** Stores what is pending and stops, in less than two call timeouts. A second call only waits for the first. */
     @Override
-    public void close() {
+    public synchronized void close() {
+        if (state.closing) {
+            return;
+        }
         boolean interrupted = Thread.interrupted();
         state.closing = true;
         state.signal();
-        try {
-            if (!state.await(callTimeout.multipliedBy(2), () -> !state.watching && uploader.isIdle())) {
-                state.event("the recorder stopped before its last changes were stored");
+        var flush = Countdown.of(callTimeout.plus(callTimeout.dividedBy(2)));
+        while (!flush.isOver() && (state.watching || !uploader.isIdle())) {
+            try {
+                state.await(flush.left(), () -> !state.watching && uploader.isIdle());
+            } catch (InterruptedException _) {
+                interrupted = true;
             }
-            threads.forEach(Thread::interrupt);
-            var limit = Countdown.of(callTimeout);
+        }
+        unstored = uploader.unstored();
+        unstored.ifPresent(state::event);
+        threads.forEach(Thread::interrupt);
+        try {
+            var limit = Countdown.of(callTimeout.dividedBy(4));
             for (Thread thread : threads) {
                 thread.join(limit.left());
             }
         } catch (InterruptedException _) {
             interrupted = true;
-            threads.forEach(Thread::interrupt);
         }
         uploader.discard();
         memory.close();

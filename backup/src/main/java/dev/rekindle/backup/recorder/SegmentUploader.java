@@ -9,6 +9,7 @@ import dev.rekindle.repository.log.TimeMark;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -20,6 +21,11 @@ final class SegmentUploader {
     private final LogSummary summary;
     private final LogMaintenance maintenance;
     private final Queue<SegmentFile> queue = new ConcurrentLinkedQueue<>();
+
+    /** etcd's revision when the recorder stopped. */
+    private record End(String timeline, long revision) {}
+
+    private volatile Optional<End> end = Optional.empty();
 
     SegmentUploader(
             Config config, RecorderState state, MemoryShare memory, LogSummary summary, LogMaintenance maintenance) {
@@ -54,6 +60,38 @@ final class SegmentUploader {
         return isIdle();
     }
 
+    void endAt(SegmentId next, long revision) {
+        end = Optional.of(new End(next.timeline(), revision));
+    }
+
+    /** Describes what a stop loses. Only etcd's own answer at the stop shows that it loses nothing. */
+    Optional<String> unstored() {
+        Optional<End> known = end;
+        boolean complete = summary.last()
+                .flatMap(last -> known.filter(
+                        etcd -> etcd.timeline().equals(last.id().timeline()) && etcd.revision() <= last.lastRevision()))
+                .isPresent();
+        if (complete || state.fenced) {
+            return Optional.empty();
+        }
+        return Optional.of(known.map(etcd ->
+                                "the recorder stopped before its last changes were stored: etcd is at revision "
+                                        + etcd.revision() + ", and ")
+                        .orElse("the recorder stopped while it was not following etcd, so changes may not be stored: ")
+                + describeBacklog());
+    }
+
+    /** Names the last stored revision, and why no later one is stored. */
+    String describeBacklog() {
+        return summary.last()
+                        .map(last -> "the last stored revision is " + last.lastRevision())
+                        .orElse("no stored revision is known")
+                + ": "
+                + (isIdle() || state.isFailing(Part.STORE)
+                        ? state.problem().orElse("etcd has not sent its changes in time")
+                        : "the store has not answered in time");
+    }
+
     /** Drops the newest first, so that a running upload leaves no hole. */
     void discard() {
         List.copyOf(queue).reversed().forEach(this::remove);
@@ -75,7 +113,10 @@ final class SegmentUploader {
                 state.clear(Part.STORE);
             } catch (IOException | RuntimeException e) {
                 state.report(Part.STORE, e);
-                Thread.sleep(delay.next());
+                // A stop has no time for a long delay.
+                if (state.await(delay.next(), () -> state.closing)) {
+                    Thread.sleep(config.options().retryInterval());
+                }
             }
         }
     }

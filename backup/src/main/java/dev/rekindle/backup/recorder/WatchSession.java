@@ -145,11 +145,9 @@ final class WatchSession implements EtcdWatch.Listener {
             state.await(markDue.left(), () -> failure != null || state.closing || timeline.isUrgent() || canFreeMemory());
         }
         if (!state.fenced) {
-            mark();
-            state.await(
-                    options.callTimeout(),
-                    () -> failure != null
-                            || timeline.revision() >= timeline.lastMark().revision());
+            long end = mark();
+            uploader.endAt(timeline.next().id(), end);
+            state.await(options.callTimeout(), () -> failure != null || timeline.revision() >= end);
         }
     }
 
@@ -177,7 +175,8 @@ final class WatchSession implements EtcdWatch.Listener {
         return Duration.ofMillis(interval - Math.floorMod(options.clock().millis() + interval / 10, interval));
     }
 
-    private void mark() throws IOException {
+    /** Ties the time to etcd's revision, and returns that. */
+    private long mark() throws IOException {
         Instant sent = options.clock().instant();
         long revision = etcd.kv().linearizableRevision(options.callTimeout());
         Instant answered = options.clock().instant();
@@ -201,12 +200,13 @@ final class WatchSession implements EtcdWatch.Listener {
                     Part.WATCH,
                     "the clock was set back; changes are recorded without times until "
                             + RestoreWindow.roundUp(last.answered()));
-            return;
+            return revision;
         }
         var mark = new TimeMark(sent, answered, revision, 0, 0);
         timeline.addMark(mark);
         uploader.marked(timeline.next().id(), mark);
         state.clear(Part.WATCH);
+        return revision;
     }
 
     private void readLeases() throws EtcdException {

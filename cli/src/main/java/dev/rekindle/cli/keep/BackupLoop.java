@@ -62,7 +62,25 @@ final class BackupLoop {
     void run() throws Exception {
         try (recorder) {
             loop();
+        } catch (Exception e) {
+            Optional<String> unstored = flush();
+            if (unstored.isEmpty() || !(e instanceof OutputClosedException || ErrorReports.of(e).isInterruption())) {
+                throw e;
+            }
+            throw new ErrorReport(
+                            ExitCode.ENVIRONMENT,
+                            "ChangesNotStored",
+                            unstored.get(),
+                            "",
+                            "",
+                            "fix that and start rekindle keep again; it fetches the changes unless etcd has compacted them")
+                    .asException();
         }
+    }
+
+    /** Stops the recorder, from any thread. Returns what it could not store. */
+    Optional<String> flush() {
+        return recorder.flush();
     }
 
     private void loop() throws Exception {

@@ -144,6 +144,14 @@ public final class KeepCommand implements Subcommand {
                     "For the DaemonSet: follow the schedule and the requests that its agent writes to the node's backup directory.")
     private boolean withAgent;
 
+    private volatile @Nullable BackupLoop loop;
+
+    @Override
+    public boolean flushOnSignal() {
+        BackupLoop running = loop;
+        return running == null || running.flush().isEmpty();
+    }
+
     @Override
     public InterruptBehavior interruptBehavior() {
         return InterruptBehavior.CLEAN_UP;
@@ -183,7 +191,9 @@ public final class KeepCommand implements Subcommand {
                 verifyKeys);
         try (var drills = new KeepDrills(task, drills(url), console, clock)) {
             drills.start();
-            new BackupLoop(task, console, clock).run();
+            var running = new BackupLoop(task, console, clock);
+            loop = running;
+            running.run();
         }
     }
 

@@ -48,6 +48,7 @@ final class KeepRecorder implements ContinuousBackup.Listener, AutoCloseable {
     private final InstantSource clock;
     private final BlockingQueue<String> baseRequest = new ArrayBlockingQueue<>(1);
     private volatile CountDownLatch watching = new CountDownLatch(1);
+    private volatile Optional<ContinuousBackup> latest = Optional.empty();
     private @Nullable Running running;
     private long backupRoom = MIN_BACKUP_ROOM;
 
@@ -70,6 +71,7 @@ final class KeepRecorder implements ContinuousBackup.Listener, AutoCloseable {
             if (wanted.isPresent()) {
                 start(wanted.get());
             } else {
+                latest = Optional.empty();
                 writeMetrics(Optional.empty());
             }
         }
@@ -139,6 +141,7 @@ final class KeepRecorder implements ContinuousBackup.Listener, AutoCloseable {
                         settings.reservedBytes(),
                         RecorderOptions.DEFAULTS),
                 this);
+        latest = Optional.of(backup);
         var stop = new CountDownLatch(1);
         running = new Running(settings, store, backup, Thread.ofVirtual().start(() -> reportUntil(stop, backup)), stop);
         // A backup from before the watch is no base, so a second one would follow it.
@@ -205,6 +208,13 @@ final class KeepRecorder implements ContinuousBackup.Listener, AutoCloseable {
         } catch (IOException _) {
             // A closed stdout ends the command at the next backup.
         }
+    }
+
+    /** Stops the recording, from any thread. Returns what it could not store. */
+    Optional<String> flush() {
+        Optional<ContinuousBackup> backup = latest;
+        backup.ifPresent(ContinuousBackup::close);
+        return backup.flatMap(ContinuousBackup::unstored);
     }
 
     /** Stores the pending changes, also if a signal has interrupted this thread. */

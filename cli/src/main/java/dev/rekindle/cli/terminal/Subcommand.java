@@ -14,6 +14,14 @@ public interface Subcommand {
         return InterruptBehavior.EXIT_IMMEDIATELY;
     }
 
+    /**
+     * Saves what a signal must not lose. It runs on another thread, because the worker may hang. Returns false if
+     * something was lost, which it has reported.
+     */
+    default boolean flushOnSignal() {
+        return true;
+    }
+
     /** The reaction to Ctrl-C. */
     enum InterruptBehavior {
         /** Exit immediately. For read-only commands. */
