@@ -11,6 +11,7 @@ import com.google.api.client.json.gson.GsonFactory;
 import com.google.api.gax.retrying.RetrySettings;
 import com.google.auth.Credentials;
 import com.google.auth.oauth2.GoogleCredentials;
+import com.google.auth.oauth2.ServiceAccountCredentials;
 import com.google.cloud.NoCredentials;
 import com.google.cloud.ServiceOptions;
 import com.google.cloud.http.HttpTransportOptions;
@@ -24,6 +25,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -156,14 +159,19 @@ final class GcsClient implements AutoCloseable {
         return switch (options.credentials()) {
             case GcsCredentials.None() -> NoCredentials.getInstance();
             case GcsCredentials.ServiceAccountFile(var file) -> new FileCredentials(file, () -> transport);
-            case GcsCredentials.Ambient() -> ambient(options);
+            case GcsCredentials.Ambient() -> ambient(options, transport);
         };
     }
 
-    /** Uses the default transport, because the address policy would block the link-local metadata server. */
-    private static Credentials ambient(GcsOptions options) throws ObjectStoreException {
+    /** Except for a key file, uses the default transport, because the address policy would block the link-local metadata server. */
+    private static Credentials ambient(GcsOptions options, HttpTransport transport) throws ObjectStoreException {
         try {
-            return GoogleCredentials.getApplicationDefault();
+            GoogleCredentials found = GoogleCredentials.getApplicationDefault();
+            String file = System.getenv().getOrDefault("GOOGLE_APPLICATION_CREDENTIALS", "");
+            // The SDK reads a key once for the whole process.
+            return found instanceof ServiceAccountCredentials && !file.isEmpty() && Files.isRegularFile(Path.of(file))
+                    ? new FileCredentials(Path.of(file), () -> transport)
+                    : found;
         } catch (IOException _) {
             throw new ObjectStoreException(
                     Kind.DENIED,

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -21,7 +22,7 @@ import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.SystemPropertyCredentialsProvider;
 import software.amazon.awssdk.core.exception.SdkClientException;
-import software.amazon.awssdk.profiles.ProfileFileSupplier;
+import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentialsProvider;
@@ -29,6 +30,9 @@ import software.amazon.awssdk.utils.SdkAutoCloseable;
 
 /** Converts {@link S3Credentials} into an SDK credentials provider. */
 final class CredentialSources {
+    /** Read for every request. The SDK's own reloading misses a file that is moved in with an earlier time. */
+    private static final Supplier<ProfileFile> PROFILES = ProfileFile::defaultProfileFile;
+
     private CredentialSources() {}
 
     static RotatingCredentials keys(S3Options options) {
@@ -45,7 +49,7 @@ final class CredentialSources {
             case S3Credentials.Profile profile ->
                 ProfileCredentialsProvider.builder()
                         .profileName(profile.name())
-                        .profileFile(ProfileFileSupplier.defaultSupplier())
+                        .profileFile(PROFILES)
                         .build();
             case S3Credentials.WebIdentity identity -> webIdentity(identity, connection);
             case S3Credentials.Files files -> new KeyFiles(files);
@@ -61,13 +65,13 @@ final class CredentialSources {
 
     private static AwsCredentialsProvider ambient(S3Connection connection) {
         if (machineMaySign(connection)) {
-            return DefaultCredentialsProvider.builder().build();
+            return DefaultCredentialsProvider.builder().profileFile(PROFILES).build();
         }
         return AwsCredentialsProviderChain.of(
                 SystemPropertyCredentialsProvider.create(),
                 EnvironmentVariableCredentialsProvider.create(),
                 ProfileCredentialsProvider.builder()
-                        .profileFile(ProfileFileSupplier.defaultSupplier())
+                        .profileFile(PROFILES)
                         .build());
     }
 
