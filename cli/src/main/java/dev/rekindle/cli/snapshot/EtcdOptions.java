@@ -194,10 +194,10 @@ public final class EtcdOptions {
         }
         var source = new PasswordSource(passwordFile, name);
         if (user != null) {
-            return Optional.of(new Login(name, source.require(console)));
+            return Optional.of(source.login(source.require(console)));
         }
         // The variable may be set for other programs, and this etcd may not require a login.
-        Optional<Login> login = source.read(console).map(found -> new Login(name, found));
+        Optional<Login> login = source.read(console).map(source::login);
         if (login.isEmpty()) {
             console.note("note: ignoring ETCDCTL_USER because there is no password for " + name);
         }

@@ -2,6 +2,7 @@ package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.common.text.UserInput;
+import dev.rekindle.etcd.Login;
 import dev.rekindle.source.failure.ErrorReport;
 import dev.rekindle.source.failure.ErrorReports;
 import java.io.IOException;
@@ -37,6 +38,21 @@ record PasswordSource(@Nullable String file, String user) {
         Optional<String> variable =
                 Optional.ofNullable(console.environment().get(VARIABLE)).map(UserInput::withoutLineEnd);
         return variable.isPresent() ? variable : console.promptPassword("Password for etcd user " + user);
+    }
+
+    /** Returns a login that reads a regular file again each time, and has the first password if that fails. */
+    Login login(String first) {
+        if (file == null || Pipes.isStdin(file) || !Files.isRegularFile(Path.of(file))) {
+            return new Login(user, first);
+        }
+        Path path = Path.of(file);
+        return new Login(user, () -> {
+            try (InputStream in = Files.newInputStream(path)) {
+                return firstLine(in);
+            } catch (IOException _) {
+                return first;
+            }
+        });
     }
 
     private static String fromFile(String name, Console console) throws Exception {
