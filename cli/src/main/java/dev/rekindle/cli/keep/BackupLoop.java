@@ -43,6 +43,9 @@ final class BackupLoop {
     private final KeepRecorder recorder;
     private int reportedUntrusted;
 
+    /** The options have worked, so a later usage error comes from a file that is being replaced. */
+    private boolean hasValidOptions;
+
     BackupLoop(KeepTask task, Console console, InstantSource clock) throws IOException {
         this.task = task;
         this.console = console;
@@ -92,7 +95,9 @@ final class BackupLoop {
             }
             try {
                 Optional<String> baseRequest = recorder.follow();
+                hasValidOptions |= recorder.isRunning();
                 if (takeScheduled(failures == 0, baseRequest)) {
+                    hasValidOptions = true;
                     failures = 0;
                 }
             } catch (Exception e) {
@@ -124,9 +129,9 @@ final class BackupLoop {
     }
 
     /** Describes a failure, or throws it if it ends the command. */
-    private static ErrorReport retryable(Exception e) throws Exception {
+    private ErrorReport retryable(Exception e) throws Exception {
         ErrorReport error = ErrorReports.of(e);
-        if (e instanceof OutputClosedException || error.isInterruption() || error.exitCode() == ExitCode.USAGE) {
+        if (e instanceof OutputClosedException || error.isInterruption() || (error.exitCode() == ExitCode.USAGE && !hasValidOptions)) {
             throw e;
         }
         return error;
@@ -229,7 +234,7 @@ final class BackupLoop {
     private boolean sleepUntil(Instant time) throws InterruptedException {
         Instant now = clock.instant();
         while (now.isBefore(time)) {
-            if (agent.refresh() || recorder.needsBase()) {
+            if (agent.refresh() || recorder.isDue()) {
                 return false;
             }
             Duration left = Duration.between(now, time);

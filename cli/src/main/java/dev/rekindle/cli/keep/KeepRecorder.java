@@ -14,6 +14,7 @@ import dev.rekindle.repository.log.LogIndex;
 import dev.rekindle.repository.log.LogRetention;
 import dev.rekindle.repository.log.RestoreWindow;
 import dev.rekindle.repository.manifest.ManifestSigner;
+import dev.rekindle.repository.manifest.ManifestVerifier;
 import dev.rekindle.source.Stores;
 import dev.rekindle.source.failure.CommandFailedException;
 import java.io.IOException;
@@ -50,6 +51,7 @@ final class KeepRecorder implements ContinuousBackup.Listener, AutoCloseable {
     private volatile CountDownLatch watching = new CountDownLatch(1);
     private volatile Optional<ContinuousBackup> latest = Optional.empty();
     private @Nullable Running running;
+    private List<String> keys = List.of();
     private long backupRoom = MIN_BACKUP_ROOM;
 
     KeepRecorder(KeepTask task, AgentLink agent, KeepLog log, Console console, InstantSource clock) {
@@ -66,10 +68,15 @@ final class KeepRecorder implements ContinuousBackup.Listener, AutoCloseable {
                         ? agent.plan().continuousWindow()
                         : task.window().filter(_ -> task.continuous()))
                 .map(window -> new Settings(window, reservedBytes()));
-        if (!wanted.equals(Optional.ofNullable(running).map(Running::settings))) {
+        boolean hasNewKeys = hasNewKeys();
+        if (hasNewKeys || !wanted.equals(Optional.ofNullable(running).map(Running::settings))) {
             close();
             if (wanted.isPresent()) {
                 start(wanted.get());
+                if (hasNewKeys) {
+                    // Whoever has only the new keys cannot use an earlier base.
+                    baseNeeded("a key has changed");
+                }
             } else {
                 latest = Optional.empty();
                 writeMetrics(Optional.empty());
@@ -78,8 +85,27 @@ final class KeepRecorder implements ContinuousBackup.Listener, AutoCloseable {
         return Optional.ofNullable(baseRequest.poll());
     }
 
-    boolean needsBase() {
-        return !baseRequest.isEmpty();
+    /** Returns whether {@link #follow} has work to do. */
+    boolean isDue() {
+        return !baseRequest.isEmpty() || hasNewKeys();
+    }
+
+    boolean isRunning() {
+        return running != null;
+    }
+
+    private boolean hasNewKeys() {
+        try {
+            if (running == null || task.keyDigests().equals(keys)) {
+                return false;
+            }
+            var _ = task.verifier();
+            var _ = task.backupOptions().request(task.job(), clock.instant());
+            return true;
+        } catch (IOException | CommandFailedException _) {
+            // A file may be half written. The recorder keeps its keys, and the next backup reports a lasting fault.
+            return false;
+        }
     }
 
     /** Tells the recorder. Without one, deletes the changes that have left the window. */
@@ -123,16 +149,18 @@ final class KeepRecorder implements ContinuousBackup.Listener, AutoCloseable {
     }
 
     private void start(Settings settings) throws CommandFailedException, IOException, InterruptedException {
+        keys = task.keyDigests();
         ObjectEncoding encoding = task.backupOptions()
                 .request(task.job(), clock.instant())
                 .options()
                 .encoding();
         Optional<ManifestSigner> signer = task.backupOptions().signer();
+        Optional<ManifestVerifier> verifier = task.verifier();
         ObjectStore store = Stores.openDirectory(task.url(), console);
         watching = new CountDownLatch(1);
         ContinuousBackup backup = ContinuousBackup.start(
                 new ContinuousBackup.Config(
-                        new ChangeLog(store, ObjectPrefix.ROOT, task.verifier(), List.of()),
+                        new ChangeLog(store, ObjectPrefix.ROOT, verifier, List.of()),
                         encoding,
                         signer,
                         () -> new ContinuousBackup.Access(

@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -167,6 +168,11 @@ public final class BackupOptionsMixin {
     /** Reads the signing key, if one was specified. */
     public Optional<ManifestSigner> signer() throws IOException {
         return signKey == null ? Optional.empty() : Optional.of(ManifestSigner.of(signKey));
+    }
+
+    /** Returns the files of the signing key and the recipients. */
+    public List<Path> keyFiles() {
+        return Stream.concat(Stream.ofNullable(signKey), recipients.stream()).toList();
     }
 
     /** Creates a request for a backup that starts now. Reads the recipients' keys. */
