@@ -7,6 +7,7 @@ import dev.rekindle.cli.terminal.OutputOptions;
 import dev.rekindle.cli.terminal.Streams;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.common.process.LocalZone;
 import dev.rekindle.common.process.SdkVariables;
 import dev.rekindle.localize.ProcessExit;
 import dev.rekindle.source.failure.CommandFailedException;
@@ -40,6 +41,7 @@ public final class Rekindle {
         int status;
         LibraryLogs.silence();
         SdkVariables.normalize(System.getenv());
+        LocalZone.normalize(System.getenv());
         try (var interrupts = InterruptHandler.listen(Thread.currentThread())) {
             status = run(List.of(args), Streams.ofProcess(), interrupts::setCommand);
         }

@@ -1,6 +1,7 @@
 package dev.rekindle.kubectl;
 
 import dev.rekindle.common.process.ExitCode;
+import dev.rekindle.common.process.LocalZone;
 import dev.rekindle.common.process.SdkVariables;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.terminal.GlobalOptions;
@@ -27,6 +28,7 @@ public final class KubectlRekindle {
         // Libraries would log stack traces, and parts of the kubeconfig.
         LogManager.getLogManager().reset();
         SdkVariables.normalize(System.getenv());
+        LocalZone.normalize(System.getenv());
         // fabric8 encrypts the client key into a key store that exists only in memory.
         System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
         int status = run(
