@@ -109,6 +109,10 @@ final class KeepLog {
         log("ContinuousNote", "continuous backup: " + message, json -> json.writeStringField("note", message));
     }
 
+    void notStored(String message) throws IOException {
+        log("ChangesNotStored", "continuous backup: " + message, json -> json.writeStringField("note", message));
+    }
+
     void baseNeeded(String why) throws IOException {
         log(
                 "BaseNeeded",

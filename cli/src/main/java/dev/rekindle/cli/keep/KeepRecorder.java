@@ -232,7 +232,11 @@ final class KeepRecorder implements ContinuousBackup.Listener, AutoCloseable {
     @Override
     public void event(String message) {
         try {
-            log.continuous(message);
+            if (latest.flatMap(ContinuousBackup::unstored).equals(Optional.of(message))) {
+                log.notStored(message);
+            } else {
+                log.continuous(message);
+            }
         } catch (IOException _) {
             // A closed stdout ends the command at the next backup.
         }
