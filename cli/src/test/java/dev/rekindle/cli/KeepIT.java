@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.file.FileStore;
+import dev.rekindle.repository.log.ChangeLog;
+import dev.rekindle.repository.log.LogIndex;
 import dev.rekindle.repository.log.RestorePoint;
 import dev.rekindle.repository.select.Repository;
 import dev.rekindle.repository.select.Selector;
@@ -18,13 +20,16 @@ import dev.rekindle.testing.EtcdBinary;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.RunningCommand;
+import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.TestCache;
 import dev.rekindle.testing.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code rekindle keep} as a process against a real etcd. */
 class KeepIT {
@@ -117,6 +123,101 @@ class KeepIT {
                     .isEqualTo(revision);
             assertThat(metrics).content().containsPattern("etcd_backup_continuous_recording.* 0\n");
         }
+    }
+
+    @Slow
+    @Test
+    void failsIfItsLastChangesAreNotStored(@EtcdBinary EtcdProcess etcd) throws IOException {
+        try (RunningCommand keep = keep(etcd, "--continuous", "-o", "json").start()) {
+            awaitOutput(keep, "recording every change");
+            awaitOutput(keep, "\"Waiting\"");
+            Files.move(backups, directory.resolve("away"));
+            Files.createFile(backups);
+            etcd.api().put("last", "write");
+
+            keep.process().destroy();
+
+            CommandResult result = keep.await(DEADLINE);
+            assertThat(result.exit()).isEqualTo(10);
+            assertThat(result.err()).startsWith("error: the recorder stopped before");
+            assertThat(result.out())
+                    .containsPattern("ChangesNotStored.*etcd is at revision 2, and the last stored revision is 1: .*backups");
+        }
+    }
+
+    @Slow
+    @Test
+    void logsInWithAReplacedPassword() throws IOException {
+        Path password = Files.writeString(directory.resolve("password"), "old\n");
+        try (EtcdProcess etcd =
+                EtcdProcess.of(EtcdVersion.V3_6).flags("--bcrypt-cost=4").start()) {
+            etcd.api().auth().enable("new");
+            try (RunningCommand keep =
+                    keep(etcd, "--user=root", "--password-file=" + password).start()) {
+                awaitOutput(keep, "wrong user or password");
+
+                Files.writeString(password, "new\n");
+
+                awaitOutput(keep, "backed up: ");
+            }
+        }
+    }
+
+    @Slow
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void recordsWithReplacedKeys(boolean trustsOldKey, @EtcdBinary EtcdProcess etcd) throws IOException {
+        Path old = generateKeys("old");
+        Path next = generateKeys("new");
+        Path keys = Files.createSymbolicLink(directory.resolve("keys"), old);
+        Command command = keep(
+                        etcd,
+                        "--continuous",
+                        "--sign-key=" + keys.resolve("sign.key"),
+                        "--recipient=" + keys.resolve("a.pub"),
+                        "--recipient=" + keys.resolve("b.pub"))
+                .with(trustsOldKey ? List.of("--verify-key=" + old.resolve("sign.pub")) : List.of());
+        long revision;
+        try (RunningCommand keep = command.start()) {
+            awaitOutput(keep, "recording every change");
+            etcd.api().put("k", "old");
+
+            Files.move(Files.createSymbolicLink(directory.resolve("link"), next), keys, StandardCopyOption.ATOMIC_MOVE);
+
+            Await.until(
+                    "a backup with the new keys",
+                    DEADLINE,
+                    () -> keep.output().matches("(?s).*: stopped.*backed up: .*"),
+                    keep::output);
+            revision = etcd.api().put("k", "new");
+            keep.process().destroy();
+            assertThat(keep.await(DEADLINE).exit()).isEqualTo(TERMINATED);
+        }
+
+        CommandLineRun.of(
+                        "snapshot",
+                        "build",
+                        backups.toUri(),
+                        directory.resolve("built.db"),
+                        "--at-revision=" + revision,
+                        "--verify-key=" + next.resolve("sign.pub"),
+                        "--decrypt-key=" + next.resolve("a.key"))
+                .orFail();
+        try (FileStore store = FileStore.open(backups)) {
+            assertThat(LogIndex.read(new ChangeLog(store, ObjectPrefix.ROOT)).timelines())
+                    .hasSize(trustsOldKey ? 1 : 2);
+        }
+    }
+
+    private Path generateKeys(String name) throws IOException {
+        Path keys = Files.createDirectory(directory.resolve(name));
+        for (String key : List.of("sign", "a", "b")) {
+            var words = new ArrayList<>(List.of("key", "generate"));
+            words.addAll(List.of("--private=" + keys.resolve(key + ".key"), "--public=" + keys.resolve(key + ".pub")));
+            words.addAll(key.equals("sign") ? List.of("--signing") : List.of());
+            CommandLineRun.of(words.toArray()).orFail();
+        }
+        return keys;
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.rekindle.objectstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.testing.Command;
@@ -13,6 +14,7 @@ import dev.rekindle.testing.TestCache;
 import dev.rekindle.testing.TestCertificates;
 import dev.rekindle.testing.fault.LoopbackProxy;
 import dev.rekindle.testing.gcs.FakeGcs;
+import dev.rekindle.testing.gcs.GcsCall;
 import dev.rekindle.testing.store.Minio;
 import dev.rekindle.testing.store.RunningS3Server;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -116,6 +119,17 @@ class IdentityIT {
         assertSignsIn("POST /federate", run(GCS, "GOOGLE_APPLICATION_CREDENTIALS=" + account));
     }
 
+    @Test
+    void usesAReplacedGoogleKey() throws IOException {
+        run(GCS, "ROTATE=true", "GOOGLE_APPLICATION_CREDENTIALS=" + home.resolve("key.json"))
+                .orFail();
+    }
+
+    @Test
+    void usesAReplacedProfileAndCa() throws IOException {
+        run(S3, "ROTATE=true", "AWS_EC2_METADATA_DISABLED=true").orFail();
+    }
+
     private static void assertSignsIn(String request, CommandResult result) {
         assertThat(result.orFail().out().lines()).contains(request);
     }
@@ -191,6 +205,10 @@ class IdentityIT {
                         URI name = URI.create("https://" + host + ".googleapis.com:443");
                         proxy.route(name, name);
                     }
+                    if (System.getenv("ROTATE") != null) {
+                        rotateKey(gcs, home.resolve("key.json"), GCS + "?ca=" + trusted);
+                        return;
+                    }
                     roundTrip(GCS + "?ca=" + trusted
                             + (System.getenv("WITH_PROXY") == null ? "" : "&proxy=" + proxy.url()));
                     System.out.println(proxy.takeTraffic());
@@ -201,8 +219,40 @@ class IdentityIT {
                 try (RunningS3Server minio = Minio.startWithTls(certificates);
                         var _ = IdentityServices.ofAws(Minio.shortLivedKeys(minio))) {
                     minio.createBucket("backups");
+                    if (System.getenv("ROTATE") != null) {
+                        rotateProfileAndCa(minio, home, certificates.ca());
+                        return;
+                    }
                     roundTrip(arguments[0] + "&endpoint=" + minio.endpoint() + "&ca=" + certificates.ca());
                 }
+            }
+        }
+
+        private static void rotateKey(FakeGcs gcs, Path key, String url) throws IOException {
+            gcs.writeKey(key, "backup@rekindle-test.iam.gserviceaccount.com");
+            try (ObjectStore store = StoreUrl.parse(url).openDirectory(System.getenv())) {
+                gcs.writeKey(key, "backup@rekindle-test.iam.gserviceaccount.com");
+
+                assertThat(store.head(new ObjectKey("one.db"))).isEmpty();
+                assertThat(gcs.requestCount(GcsCall.TOKEN)).isOne();
+            }
+        }
+
+        private static void rotateProfileAndCa(RunningS3Server minio, Path home, Path ca) throws IOException {
+            String text = "[default]\naws_access_key_id = %s\naws_secret_access_key = %s\n";
+            Path next = Files.writeString(home.resolve("next"), text.formatted(minio.accessKey(), minio.secretKey()));
+            Path profile = Files.createDirectories(home.resolve(".aws")).resolve("credentials");
+            Files.writeString(profile, text.formatted("revoked", "revoked"));
+            Path trusted = TestCa.create("retired").write(home);
+            String url = S3 + "&region=us-east-1&endpoint=" + minio.endpoint() + "&ca=" + trusted;
+            try (ObjectStore store = StoreUrl.parse(url).openDirectory(System.getenv())) {
+                assertThatThrownBy(() -> store.list(ObjectPrefix.ROOT)).hasMessageContaining("certificate");
+
+                Files.copy(ca, trusted, StandardCopyOption.REPLACE_EXISTING);
+                assertThatThrownBy(() -> store.list(ObjectPrefix.ROOT)).hasMessageContaining("access key");
+
+                Files.move(next, profile, StandardCopyOption.ATOMIC_MOVE);
+                assertThat(store.head(new ObjectKey("one.db"))).isEmpty();
             }
         }
 

@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -61,6 +62,7 @@ final class RecordedEtcd implements ContinuousBackup.Listener, AutoCloseable {
     final AtomicInteger refused = new AtomicInteger();
     volatile boolean storeDown;
     volatile boolean losesAnswers;
+    volatile CompletableFuture<Boolean> storeAnswers = CompletableFuture.completedFuture(true);
     volatile OptionalLong free = OptionalLong.empty();
     volatile Duration clockOffset = Duration.ZERO;
     volatile ConnectionOptions connection = ConnectionOptions.DEFAULTS;
@@ -234,6 +236,7 @@ final class RecordedEtcd implements ContinuousBackup.Listener, AutoCloseable {
 
         @Override
         public Upload create(ObjectKey key, Metadata metadata, long size) throws ObjectStoreException {
+            storeAnswers.join();
             if (storeDown) {
                 throw new ObjectStoreException(ObjectStoreException.Kind.UNAVAILABLE, "the store is down");
             }

@@ -1,0 +1,5 @@
+/** Tests of this package. */
+@NullMarked
+package dev.rekindle.common.process;
+
+import org.jspecify.annotations.NullMarked;
