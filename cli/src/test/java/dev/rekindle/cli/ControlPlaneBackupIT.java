@@ -149,7 +149,8 @@ class ControlPlaneBackupIT {
 
         assertThat(written.out())
                 .contains(name + " server --cluster-reset --etcd-s3=false --cluster-reset-restore-path="
-                        + root.resolve("out/snapshot.db") + " --token-file=" + root.resolve("out/files" + server + "/token"))
+                        + root.resolve("out/snapshot.db") + " --token-file="
+                        + root.resolve("out/files" + server + "/token"))
                 .doesNotContain(TOKEN);
         assertThat(root.resolve("out/files" + server + "/token")).hasContent(TOKEN);
         assertRestorable(root.resolve("out/snapshot.db"));

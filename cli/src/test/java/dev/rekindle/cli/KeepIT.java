@@ -141,7 +141,8 @@ class KeepIT {
             assertThat(result.exit()).isEqualTo(10);
             assertThat(result.err()).startsWith("error: the recorder stopped before");
             assertThat(result.out())
-                    .containsPattern("ChangesNotStored.*etcd is at revision 2, and the last stored revision is 1: .*backups");
+                    .containsPattern(
+                            "ChangesNotStored.*etcd is at revision 2, and the last stored revision is 1: .*backups");
         }
     }
 

@@ -15,11 +15,13 @@ import dev.rekindle.repository.select.Chosen;
 import dev.rekindle.repository.select.Repository;
 import dev.rekindle.repository.select.Selector;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdApi;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdKeyValue;
 import dev.rekindle.testing.EtcdMember;
 import dev.rekindle.testing.EtcdProcess;
+import dev.rekindle.testing.EtcdStatus;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
 import dev.rekindle.testing.Seed;
@@ -54,13 +56,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import dev.rekindle.testing.ClusterPlan;
-import java.util.function.Function;
-import dev.rekindle.testing.EtcdStatus;
 
 /** The controller records three members for an hour of faults. Each of 50 random times restores exactly, or is in a reported gap. */
 @Tag("soak")
@@ -79,7 +79,7 @@ class ContinuousHourIT {
     private final AtomicInteger attempts = new AtomicInteger();
     private final S3Bucket bucket;
     private final Path work;
-    
+
     private volatile String accessKey = "";
     private volatile boolean storeDown;
 
@@ -96,10 +96,7 @@ class ContinuousHourIT {
         ContinuousReport report;
         try (ApiFixture site = ApiFixture.of(api, namespace);
                 EtcdCluster etcd = EtcdCluster.start(
-                        EtcdVersion.V3_6,
-                        ClusterPlan.loopback(3),
-                        work,
-                        member -> member.flags("--bcrypt-cost=4"));
+                        EtcdVersion.V3_6, ClusterPlan.loopback(3), work, member -> member.flags("--bcrypt-cost=4"));
                 FaultServer store = FaultServer.inFrontOf(bucket.server().endpoint());
                 var writer = Executors.newSingleThreadScheduledExecutor()) {
             members.addAll(etcd.members());
@@ -108,7 +105,7 @@ class ContinuousHourIT {
             etcd.member(0).api().auth().addUser("reader", "reader");
             etcd.member(0).api().auth().grantRole("reader", "root");
             site.secret("login", Map.of("username", "root", "password", "first"));
- store.otherwise(request -> storeDown
+            store.otherwise(request -> storeDown
                     ? Optional.of(Fault.reset())
                     : Optional.of(Fault.reply(HttpReply.s3Error(403, "InvalidAccessKeyId")))
                             .filter(_ ->
@@ -312,8 +309,9 @@ class ContinuousHourIT {
         Etcdutl.of(EtcdVersion.V3_6)
                 .run("snapshot", "restore", scratch + "/built.db", "--data-dir", scratch + "/data")
                 .orFail();
-        try (EtcdProcess restored =
-                EtcdProcess.of(EtcdVersion.V3_6).dataDir(scratch.resolve("data")).start()) {
+        try (EtcdProcess restored = EtcdProcess.of(EtcdVersion.V3_6)
+                .dataDir(scratch.resolve("data"))
+                .start()) {
             restored.api().auth().login("reader", "reader");
             assertThat(restored.api().list("key/")).isEqualTo(known.getValue().keys());
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.destination.EtcdBackupDestination;
+import dev.rekindle.api.destination.InheritedBackups;
 import dev.rekindle.api.schedule.ContinuousReport;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
@@ -12,6 +13,7 @@ import dev.rekindle.controller.metrics.Metric;
 import dev.rekindle.controller.metrics.Scrape;
 import dev.rekindle.controller.volume.SimulatedVolumeServer;
 import dev.rekindle.repository.encoding.ObjectEncoding;
+import dev.rekindle.repository.log.GeneratedLog;
 import dev.rekindle.repository.log.SegmentFile;
 import dev.rekindle.repository.log.SegmentHeader;
 import dev.rekindle.repository.log.SegmentId;
@@ -21,6 +23,9 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Slow;
+import dev.rekindle.testing.fault.FaultServer;
+import dev.rekindle.testing.fault.RecordedRequest;
 import dev.rekindle.testing.gcs.FakeGcs;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -40,6 +45,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -159,6 +165,38 @@ class ContinuousIT {
             assertThat(segments(signing))
                     .doesNotContain(foreign)
                     .hasSize(segments(unsigned).size() - 1);
+        }
+    }
+
+    @Slow
+    @Test
+    void leavesTheLogOfAnEarlierNamespace(
+            KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket)
+            throws Exception {
+        try (ApiFixture site = ApiFixture.of(api, namespace);
+                EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
+                FaultServer store = FaultServer.inFrontOf(bucket.server().endpoint());
+                var _ = RunningController.start(api, site.namespace(), RunningController.Options.DEFAULT)) {
+            var log = GeneratedLog.endingAt(Instant.now().minus(Duration.ofDays(40)), 3);
+            store.otherwise(new GeneratedBucket(bucket, log));
+            for (InheritedBackups rule : List.of(InheritedBackups.REFUSED, InheritedBackups.ALLOWED)) {
+                String directory = "edge-" + rule.ordinal();
+                String destination = site.destination(
+                        bucket,
+                        bucket.server().access().at(store.url()),
+                        "{from: All}",
+                        "inheritedBackups: " + Serialization.asJson(rule));
+                awaitReason(schedule(site, "s-" + rule.ordinal(), directory, etcd, destination), Reason.RUNNING);
+            }
+            String allowed = "/edge-" + InheritedBackups.ALLOWED.ordinal() + "/";
+            Supplier<List<String>> deleted = () -> store.requests().stream()
+                    .filter(request ->
+                            request.method().equals("DELETE") && request.path().endsWith(".segment"))
+                    .map(RecordedRequest::path)
+                    .toList();
+
+            Await.pollSlowly("retention", TIMEOUT, () -> !deleted.get().isEmpty());
+            assertThat(deleted.get()).allMatch(path -> path.contains(allowed));
         }
     }
 

@@ -152,17 +152,18 @@ class ContinuousMonthIT {
         Await.pollSlowly(
                 "the statuses",
                 TIMEOUT,
-                () -> site
-                        .client()
-                        .resources(EtcdBackupSchedule.class)
-                        .inNamespace(site.namespace())
-                        .list()
-                        .getItems()
-                        .stream()
-                        .allMatch(one -> one.getStatus() != null
-                                && Optional.ofNullable(one.getStatus().continuous())
-                                        .filter(wanted)
-                                        .isPresent()),
+                () ->
+                        site
+                                .client()
+                                .resources(EtcdBackupSchedule.class)
+                                .inNamespace(site.namespace())
+                                .list()
+                                .getItems()
+                                .stream()
+                                .allMatch(one -> one.getStatus() != null
+                                        && Optional.ofNullable(one.getStatus().continuous())
+                                                .filter(wanted)
+                                                .isPresent()),
                 controller::output);
     }
 

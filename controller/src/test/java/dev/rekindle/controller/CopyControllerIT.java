@@ -339,8 +339,8 @@ class CopyControllerIT {
         S3Access denied = second.server().access().as(second.server().accessKey(), "wrong-secret-key");
         String to = site.destination(second, denied, "{from: All}", "signing: {keySecret: {name: signing-key}}");
         backup("planted", site.destination(first), to);
-        var original = requireNonNull(
-                awaitCopy("planted", "refused", copy -> copy.phase() == BackupPhase.RETRYING).object());
+        var original = requireNonNull(awaitCopy("planted", "refused", copy -> copy.phase() == BackupPhase.RETRYING)
+                .object());
         String manifest = requireNonNull(original.manifestKey());
         for (String key : List.of(original.key(), manifest)) {
             second.server().requests().put(second.name(), "production/" + key, get(first, key));

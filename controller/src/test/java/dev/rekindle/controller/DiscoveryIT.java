@@ -168,8 +168,10 @@ class DiscoveryIT {
                 bucket,
                 bucket.server().access(),
                 "{from: All}",
-                "signing: {keySecret: {name: marks}, required: true, trustedKeys: [" + Serialization.asJson(keys.publicPem()) + "]}");
-        String key = requireNonNull(lost("nightly", destination).getStatus().object()).key();
+                "signing: {keySecret: {name: marks}, required: true, trustedKeys: ["
+                        + Serialization.asJson(keys.publicPem()) + "]}");
+        String key = requireNonNull(lost("nightly", destination).getStatus().object())
+                .key();
         bucket.server().requests().put(bucket.name(), "production/" + key + ".suspect", new byte[1]);
 
         assertThat(discovered(destination, 100).created()).isOne();

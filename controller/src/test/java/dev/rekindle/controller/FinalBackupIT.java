@@ -110,7 +110,12 @@ class FinalBackupIT {
             assertThat(installation.kubectl("-n", namespace, "get", "etcdbackups.rekindle.dev", "-o", "name"))
                     .doesNotContain("unchecked");
             installation.kubectl(
-                    "-n", namespace, "annotate", "etcdclusters.operator.etcd.io", "unchecked", "rekindle.dev/final-backup-");
+                    "-n",
+                    namespace,
+                    "annotate",
+                    "etcdclusters.operator.etcd.io",
+                    "unchecked",
+                    "rekindle.dev/final-backup-");
         }
     }
 

@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Slow
 @SuppressWarnings("NullAway.Init")
 class MissingPoliciesIT {
-    private static final String BACKUP = "{source: {statefulSet: {name: %s}}, destination: {name: nowhere}, maxAttempts: 1}";
+    private static final String BACKUP =
+            "{source: {statefulSet: {name: %s}}, destination: {name: nowhere}, maxAttempts: 1}";
 
     private static Installation site;
     private static RunningController controller;
@@ -91,7 +92,9 @@ class MissingPoliciesIT {
             assertThat(backUp("of-unchecked", "theirs", "new")).isEqualTo("PolicyMissing");
         }
         Await.pollSlowly(
-                "the schedule to start", Duration.ofMinutes(1), () -> !reason("new").equals("PolicyMissing"));
+                "the schedule to start",
+                Duration.ofMinutes(1),
+                () -> !reason("new").equals("PolicyMissing"));
     }
 
     @ParameterizedTest
@@ -107,7 +110,9 @@ class MissingPoliciesIT {
                     .withName(site.destination(spec.replace('~', '\n')
                             .replace("$ABSENT", "credentials: {from: Secret, secret: {name: absent}}")
                             .replace("$RECIPIENTS", recipient() + ", " + recipient())
-                            .replace("$TRUSTED", Serialization.asJson(SigningKeys.generate().publicPem()))));
+                            .replace(
+                                    "$TRUSTED",
+                                    Serialization.asJson(SigningKeys.generate().publicPem()))));
             Await.pollSlowly(
                     "the probe", Duration.ofMinutes(1), () -> destination.get().getStatus() != null);
 
@@ -150,7 +155,11 @@ class MissingPoliciesIT {
                     kind: EtcdBackup
                     metadata: {name: %s, namespace: %s, labels: {%s}}
                     spec: %s
-                    """.formatted(name, site.namespace(), schedule.isEmpty() ? "" : "rekindle.dev/schedule: " + schedule, BACKUP.formatted(etcd)))
+                    """.formatted(
+                                    name,
+                                    site.namespace(),
+                                    schedule.isEmpty() ? "" : "rekindle.dev/schedule: " + schedule,
+                                    BACKUP.formatted(etcd)))
                     .create();
         }
         return String.valueOf(site.await(

@@ -83,13 +83,16 @@ public final class EtcdWatch implements AutoCloseable {
         headers.put(REQUIRE_LEADER, "true");
         call.start(new Responses(), headers);
         ByteString all = ByteString.copyFrom(ZERO.getBytes());
-        var fragment = UnknownFieldSet.Field.newBuilder().addVarint(fragments ? 1 : 0).build();
+        var fragment =
+                UnknownFieldSet.Field.newBuilder().addVarint(fragments ? 1 : 0).build();
         call.sendMessage(WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder()
                         .setKey(all)
                         .setRangeEnd(all)
                         .setStartRevision(revision)
-                        .setUnknownFields(UnknownFieldSet.newBuilder().addField(REQUEST_FRAGMENT, fragment).build()))
+                        .setUnknownFields(UnknownFieldSet.newBuilder()
+                                .addField(REQUEST_FRAGMENT, fragment)
+                                .build()))
                 .build());
         call.request(1);
     }

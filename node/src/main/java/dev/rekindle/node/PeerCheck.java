@@ -37,7 +37,8 @@ record PeerCheck(List<X509Certificate> chain) {
                 }
             }
         }
-        String commonName = new LdapName(chain.getFirst().getSubjectX500Principal().getName())
+        String commonName = new LdapName(
+                        chain.getFirst().getSubjectX500Principal().getName())
                 .getRdns().stream()
                         .filter(part -> part.getType().equals("CN"))
                         .map(part -> part.getValue().toString())

@@ -41,10 +41,11 @@ final class UnfinishedRestores {
         }
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of("WARNING: the backup has unfinished EtcdRestores: "
-                        + String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMED)))
-                        + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "")
-                        + ". Their pods can still carry them out, even if they were cancelled since. Check the data of those etcds afterwards.");
+                : Optional.of(
+                        "WARNING: the backup has unfinished EtcdRestores: "
+                                + String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMED)))
+                                + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "")
+                                + ". Their pods can still carry them out, even if they were cancelled since. Check the data of those etcds afterwards.");
     }
 
     private static Optional<JsonNode> parse(ByteString object) {

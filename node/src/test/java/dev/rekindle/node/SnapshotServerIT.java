@@ -107,7 +107,10 @@ class SnapshotServerIT {
 
     private SnapshotServer serve(String... flags) throws IOException {
         var command = new ArrayList<>(List.of(
-                "etcd", "--peer-trusted-ca-file=/ca.crt", "--peer-cert-file=/member.crt", "--peer-key-file=/member.key"));
+                "etcd",
+                "--peer-trusted-ca-file=/ca.crt",
+                "--peer-cert-file=/member.crt",
+                "--peer-key-file=/member.key"));
         command.addAll(List.of(flags));
         var etcd = new LocalEtcd(new NodeRoot(directory), new EtcdFlags(command, Map.of()), Map.of(), Optional.empty());
         // The members' hosts are only compared with the certificates.

@@ -6,11 +6,11 @@ import dev.rekindle.repository.log.Segment;
 import dev.rekindle.repository.log.SegmentHeader;
 import dev.rekindle.repository.log.SegmentReader;
 import dev.rekindle.repository.log.SegmentRun;
+import dev.rekindle.repository.log.SegmentSpan;
 import dev.rekindle.repository.log.TimeMark;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import dev.rekindle.repository.log.SegmentSpan;
 
 /** Reads the changes that may have been committed in a period, oldest first, one segment at a time. */
 public record ChangeHistory(LogIndex index, Instant since, Instant until) {

@@ -60,10 +60,7 @@ final class OtherSnapshot implements SelectedSnapshot {
             SnapshotReport report = copy.scan(ScanOptions.snapshot(), ScanProgress.SILENT);
             long revision = report.bootRevision();
             return new BuiltSnapshot(
-                    ReplayResult.unchanged(revision, revision, report),
-                    Optional.empty(),
-                    flags(),
-                    List.of());
+                    ReplayResult.unchanged(revision, revision, report), Optional.empty(), flags(), List.of());
         }
     }
 

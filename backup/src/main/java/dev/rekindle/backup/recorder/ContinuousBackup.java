@@ -9,9 +9,9 @@ import dev.rekindle.repository.log.StoredSegment;
 import dev.rekindle.repository.manifest.ManifestSigner;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.time.Instant;
 
 /** Records one etcd in a change log and keeps its window, through every failure, until it is closed. Thread-safe. */
 public final class ContinuousBackup implements AutoCloseable {
@@ -150,14 +150,19 @@ public final class ContinuousBackup implements AutoCloseable {
         unstored = uploader.unstored();
         unstored.ifPresent(state::event);
         threads.forEach(Thread::interrupt);
+        // The last status says what can be restored, and may stand for a long time.
+        Thread lastCheck = thread("log-check", maintenance::checkOnceMore);
+        lastCheck.start();
         try {
             var limit = Countdown.of(callTimeout.dividedBy(4));
+            lastCheck.join(limit.left());
             for (Thread thread : threads) {
                 thread.join(limit.left());
             }
         } catch (InterruptedException _) {
             interrupted = true;
         }
+        lastCheck.interrupt();
         uploader.discard();
         memory.close();
         if (interrupted) {

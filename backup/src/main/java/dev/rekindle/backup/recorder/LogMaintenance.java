@@ -5,16 +5,16 @@ import dev.rekindle.backup.recorder.RecorderState.Part;
 import dev.rekindle.repository.log.LogIndex;
 import dev.rekindle.repository.log.LogRetention;
 import dev.rekindle.repository.log.SegmentHeader;
-import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.ArrayList;
 import dev.rekindle.repository.log.SegmentId;
 import dev.rekindle.repository.log.SegmentRun;
 import dev.rekindle.repository.log.SegmentSpan;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Does all that takes a listing: checks the store, asks for a base, and deletes old segments. */
 final class LogMaintenance {
@@ -137,6 +137,17 @@ final class LogMaintenance {
         }
     }
 
+    /** Checks the store at a stop. An earlier check stands if that fails. */
+    void checkOnceMore() {
+        try {
+            if (loaded && !state.fenced && !state.isFailing(Part.STORE)) {
+                var _ = check(false);
+            }
+        } catch (IOException | RuntimeException _) {
+            // The stop has reported a store that is away.
+        }
+    }
+
     private synchronized void listMore() {
         try {
             if (loaded && !state.fenced && !state.isFailing(Part.RETENTION) && survey.isIncomplete()) {
@@ -152,8 +163,8 @@ final class LogMaintenance {
                 && !state.fenced
                 && (backedUp.get()
                         || retentionDue.isOver()
- || checkDue.isOver()
- || !summary.timeline().equals(listedTimeline)
+                        || checkDue.isOver()
+                        || !summary.timeline().equals(listedTimeline)
                         || needsBase());
     }
 

@@ -2,22 +2,22 @@ package dev.rekindle.backup.recorder;
 
 import dev.rekindle.backup.recorder.RecorderState.Part;
 import dev.rekindle.repository.log.LogIndex;
+import dev.rekindle.repository.log.RestorableRun;
 import dev.rekindle.repository.log.RestoreWindow;
+import dev.rekindle.repository.log.RestoreWindow.Range;
 import dev.rekindle.repository.log.SegmentHeader;
+import dev.rekindle.repository.log.SegmentId;
 import dev.rekindle.repository.log.TimeMark;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import dev.rekindle.repository.log.SegmentId;
-import dev.rekindle.repository.log.RestorableRun;
-import dev.rekindle.repository.log.RestoreWindow.Range;
+import java.util.stream.Stream;
 
 /** What the store holds, known from the last listing and the segments stored since. Thread-safe. */
 final class LogSummary {
@@ -39,7 +39,8 @@ final class LogSummary {
 
     /** Returns the sizes of the segments that the next listing must show. */
     synchronized Map<SegmentId, Long> unlistedSizes() {
-        return unlisted.stream().collect(Collectors.toMap(added -> added.header().id(), Added::size, (_, b) -> b));
+        return unlisted.stream()
+                .collect(Collectors.toMap(added -> added.header().id(), Added::size, (_, b) -> b));
     }
 
     /** Takes over a listing, which began after these segments were stored. Returns the ranges that the store has lost a part of. */
@@ -138,8 +139,8 @@ final class LogSummary {
         String waiting = state.fenced
                 ? "another recorder writes to this log"
                 : state.watching
-                ? "waiting for a full backup, without which changes cannot be restored"
-                : "not connected to etcd";
+                        ? "waiting for a full backup, without which changes cannot be restored"
+                        : "not connected to etcd";
         return new LogStatus(
                 recording,
                 state.problem().or(() -> recording ? Optional.empty() : Optional.of(waiting)),

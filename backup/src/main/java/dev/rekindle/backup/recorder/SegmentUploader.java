@@ -74,8 +74,8 @@ final class SegmentUploader {
         if (complete || state.fenced) {
             return Optional.empty();
         }
-        return Optional.of(known.map(etcd ->
-                                "the recorder stopped before its last changes were stored: etcd is at revision "
+        return Optional.of(known.map(
+                                etcd -> "the recorder stopped before its last changes were stored: etcd is at revision "
                                         + etcd.revision() + ", and ")
                         .orElse("the recorder stopped while it was not following etcd, so changes may not be stored: ")
                 + describeBacklog());

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 final class Timeline {
     private static final long SEAL_BYTES = 8 << 20;
 
-    // These three keep a header below 1 MiB, the most that a reader accepts.
+    // These three keep a header below 1 MiB, because a search reads many.
     private static final int SEAL_MARKS = 2000;
     private static final int MAX_LEASES = 8000;
     private static final int MAX_CHECKPOINTS = 500;

@@ -142,7 +142,8 @@ final class WatchSession implements EtcdWatch.Listener {
                         etcd.maintenance().status(options.callTimeout()).raftIndex());
                 seal(upTo);
             }
-            state.await(markDue.left(), () -> failure != null || state.closing || timeline.isUrgent() || canFreeMemory());
+            state.await(
+                    markDue.left(), () -> failure != null || state.closing || timeline.isUrgent() || canFreeMemory());
         }
         if (!state.fenced) {
             long end = mark();

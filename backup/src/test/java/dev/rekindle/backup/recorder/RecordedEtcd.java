@@ -60,6 +60,7 @@ final class RecordedEtcd implements ContinuousBackup.Listener, AutoCloseable {
     final AtomicInteger bases = new AtomicInteger();
     final AtomicInteger listings = new AtomicInteger();
     final AtomicInteger refused = new AtomicInteger();
+    volatile Optional<LogStatus> statusAtStop = Optional.empty();
     volatile boolean storeDown;
     volatile boolean losesAnswers;
     volatile CompletableFuture<Boolean> storeAnswers = CompletableFuture.completedFuture(true);
@@ -209,7 +210,10 @@ final class RecordedEtcd implements ContinuousBackup.Listener, AutoCloseable {
     }
 
     void stop() {
-        running.getAndSet(Optional.empty()).ifPresent(ContinuousBackup::close);
+        running.getAndSet(Optional.empty()).ifPresent(backup -> {
+            backup.close();
+            statusAtStop = Optional.of(backup.status());
+        });
     }
 
     @Override

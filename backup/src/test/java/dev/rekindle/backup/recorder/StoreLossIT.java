@@ -10,11 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import java.util.ArrayList;
 
 /** A running recorder notices what its store loses, says so, and heals with a new base. */
 class StoreLossIT {
@@ -45,6 +46,20 @@ class StoreLossIT {
             assertThat(recorded.events).anyMatch(event -> event.contains("the store no longer has"));
             etcd.api().put("k", "later");
             recorded.assertRestores(etcd);
+        }
+    }
+
+    @Test
+    void callsNothingRestorableAtAStopAfterALoss(@EtcdBinary EtcdProcess etcd, @TempDir Path directory)
+            throws IOException {
+        try (var recorded = new RecordedEtcd(directory, etcd.clientUrl())) {
+            recorded.start();
+            etcd.api().put("k", "v");
+            recorded.awaitStored();
+            lose(Loss.BASE, recorded);
+            recorded.stop();
+
+            assertThat(recorded.statusAtStop.orElseThrow().window().ranges()).isEmpty();
         }
     }
 

@@ -73,9 +73,13 @@ class TimelineTest {
                 headers.add(file.stored().header());
             }
 
-            assertThat(headers.stream().mapToInt(header -> header.marks().size() - 1).sum())
+            assertThat(headers.stream()
+                            .mapToInt(header -> header.marks().size() - 1)
+                            .sum())
                     .isEqualTo(revisions * marks);
-            assertThat(headers.stream().mapToInt(header -> header.leases().size()).sum())
+            assertThat(headers.stream()
+                            .mapToInt(header -> header.leases().size())
+                            .sum())
                     .isGreaterThanOrEqualTo(marks > 0 ? 0 : revisions);
         }
     }

@@ -278,7 +278,7 @@ class SnapshotBuilderIT {
             assertThat(source.build(before).verifiedRevision()).isEqualTo(base);
         }
         Files.delete(middle);
-        
+
         assertThatThrownBy(() -> source.build(after)).hasMessageContaining("deleted during the restore");
         assertThat(source.build(before).verifiedRevision()).isEqualTo(base);
         Files.delete(source.store.path(before.base().key()));

@@ -67,7 +67,9 @@ final class BackupLoop {
             loop();
         } catch (Exception e) {
             Optional<String> unstored = flush();
-            if (unstored.isEmpty() || !(e instanceof OutputClosedException || ErrorReports.of(e).isInterruption())) {
+            if (unstored.isEmpty()
+                    || !(e instanceof OutputClosedException
+                            || ErrorReports.of(e).isInterruption())) {
                 throw e;
             }
             throw new ErrorReport(
@@ -131,7 +133,9 @@ final class BackupLoop {
     /** Describes a failure, or throws it if it ends the command. */
     private ErrorReport retryable(Exception e) throws Exception {
         ErrorReport error = ErrorReports.of(e);
-        if (e instanceof OutputClosedException || error.isInterruption() || (error.exitCode() == ExitCode.USAGE && !hasValidOptions)) {
+        if (e instanceof OutputClosedException
+                || error.isInterruption()
+                || (error.exitCode() == ExitCode.USAGE && !hasValidOptions)) {
             throw e;
         }
         return error;

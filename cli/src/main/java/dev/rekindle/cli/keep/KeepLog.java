@@ -128,7 +128,7 @@ final class KeepLog {
                             + status.window()
                                     .last()
                                     .flatMap(status.window()::checkedFrom)
-.map(from -> "; restorable without a gap from " + from)
+                                    .map(from -> "; restorable without a gap from " + from)
                                     .orElse(""),
                     json -> json.writeNumberField("gaps", status.window().gaps().size()));
         } else {

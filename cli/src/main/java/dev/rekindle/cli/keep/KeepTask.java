@@ -42,7 +42,8 @@ record KeepTask(
     /** Returns a value that changes with the content of any key file. */
     List<String> keyDigests() throws IOException {
         var digests = new ArrayList<String>();
-        for (Path file : Stream.concat(backupOptions.keyFiles().stream(), verifyKeys.stream()).toList()) {
+        for (Path file : Stream.concat(backupOptions.keyFiles().stream(), verifyKeys.stream())
+                .toList()) {
             digests.add(Files.isRegularFile(file) ? Sha256.hexOf(Files.readAllBytes(file)) : "");
         }
         return digests;

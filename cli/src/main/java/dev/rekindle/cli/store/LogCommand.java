@@ -80,7 +80,8 @@ final class LogCommand implements Subcommand {
             }
             if (index.runs().isEmpty()) {
                 // No segment can be trusted, and this says why.
-                StoredSegment _ = index.log().header(index.layout().spans().getFirst().first());
+                StoredSegment _ =
+                        index.log().header(index.layout().spans().getFirst().first());
             }
             ChangeHistory history = new ChangeHistory(index, from, to).listed();
             index.window().gaps().stream()

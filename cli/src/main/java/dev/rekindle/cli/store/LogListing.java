@@ -13,9 +13,9 @@ import dev.rekindle.repository.log.LogIndex;
 import dev.rekindle.repository.log.RestoreWindow;
 import dev.rekindle.repository.manifest.ManifestJson;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.time.Instant;
 
 /**
  * What {@code list} says about one change log.
@@ -36,7 +36,8 @@ record LogListing(ChangeLog log, RestoreWindow window, Optional<String> failure)
         out.line("");
         out.line("change log of " + log.location() + ": "
                 + failure.map(why -> "NOT CHECKED: " + why)
-                        .orElse((window.uncheckedBefore().isPresent() ? "about " : "") + window.segments() + " segments, " + ByteSize.of(window.bytes())));
+                        .orElse((window.uncheckedBefore().isPresent() ? "about " : "") + window.segments()
+                                + " segments, " + ByteSize.of(window.bytes())));
         // A line starts with its times, so text order is time order.
         var lines = new TreeSet<String>();
         for (RestoreWindow.Range range : window.ranges()) {

@@ -8,6 +8,7 @@ import dev.rekindle.repository.catalogue.Catalogue;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.LogIndex;
+import dev.rekindle.repository.log.LogLayout;
 import dev.rekindle.repository.log.LogRetention;
 import dev.rekindle.repository.select.Repository;
 import dev.rekindle.source.failure.CommandFailedException;
@@ -20,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
-import dev.rekindle.repository.log.LogLayout;
 
 /**
  * The result of shortening the change logs of a store.
@@ -48,7 +48,7 @@ record LogPrune(List<CatalogueEntry> entries, long segments, long bytes) {
         Instant limit =
                 Instant.now().minus(Collections.max(List.of(minAge, MIN_QUIET))).minus(skew.abs());
         if (layout.modified().isAfter(limit)) {
-throw ErrorReport.usage(
+            throw ErrorReport.usage(
                             "the change log of " + log.location() + " has grown since "
                                     + limit.truncatedTo(ChronoUnit.SECONDS),
                             "stop its recorder, and wait for --min-age, but at least " + MIN_QUIET.toMinutes()
@@ -60,8 +60,8 @@ throw ErrorReport.usage(
                 catalogue.entries().stream()
                         .map(entry -> entry.directory().isEmpty() ? marked(entry, plan) : entry)
                         .toList(),
- outcome.segments(),
- outcome.bytes());
+                outcome.segments(),
+                outcome.bytes());
     }
 
     /** Shortens each log, unless this is a dry run or its backups are in doubt. */
@@ -106,5 +106,4 @@ throw ErrorReport.usage(
                 entry.files(),
                 plan.bases().contains(entry.key()));
     }
-
-    }
+}

@@ -9,11 +9,11 @@ import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.LogCheck;
 import dev.rekindle.repository.log.LogException;
 import dev.rekindle.repository.log.LogIndex;
+import dev.rekindle.repository.log.LogLayout;
 import dev.rekindle.repository.log.RestoreWindow;
 import dev.rekindle.repository.log.SegmentRun;
 import java.io.IOException;
 import java.util.List;
-import dev.rekindle.repository.log.LogLayout;
 
 /** Verifies a change log. A gap in the recording is reported, but is not damage unless nothing can be restored. */
 final class LogVerdict {
@@ -67,7 +67,10 @@ final class LogVerdict {
 
     private static boolean looksComplete(LogIndex index) throws IOException {
         List<SegmentRun> runs = index.runs();
-        return runs.stream().map(SegmentRun::segments).toList().equals(index.layout().spans())
-&& runs.stream().skip(1).allMatch(run -> run.first().id().sequence() == 1);
+        return runs.stream()
+                        .map(SegmentRun::segments)
+                        .toList()
+                        .equals(index.layout().spans())
+                && runs.stream().skip(1).allMatch(run -> run.first().id().sequence() == 1);
     }
 }

@@ -209,7 +209,8 @@ final class VerifyCommand implements Subcommand {
             throws IOException, CommandFailedException {
         String key = entry.key().value();
         if (!(entry.restorable() && entry.state() instanceof BackupState.Complete(Manifest manifest))) {
-            boolean untrusted = entry.state() instanceof BackupState.Complete;
+            boolean untrusted = entry.state() instanceof BackupState.Complete
+                    || !entry.signatureCheck().permits();
             return new BackupVerdict(key, untrusted ? Validity.NOT_TRUSTED : Validity.INVALID, entry.explanation());
         }
         if (entry.filesDefect().isPresent()) {

@@ -172,7 +172,14 @@ class DrillSourceIT {
         }
         etcd.api().put("/a", "v");
         CommandLineRun backup = backUp(
-                etcd, "sealed", "--recipient", temp.resolve("a.pub"), "--recipient", temp.resolve("b.pub"), "-o", "json");
+                etcd,
+                "sealed",
+                "--recipient",
+                temp.resolve("a.pub"),
+                "--recipient",
+                temp.resolve("b.pub"),
+                "-o",
+                "json");
         Path file = backups.resolve(backup.json().path("key").asText());
 
         assertThat(List.of(

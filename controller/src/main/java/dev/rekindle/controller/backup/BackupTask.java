@@ -189,7 +189,10 @@ final class BackupTask extends AttemptTask {
                         .withName(name)
                         .get())
                 .filter(AdmissionPolicies::isAdmitted)
-                .filter(schedule -> schedule.getSpec().template().source().equals(backup.getSpec().source()))
+                .filter(schedule -> schedule.getSpec()
+                        .template()
+                        .source()
+                        .equals(backup.getSpec().source()))
                 .isPresent();
     }
 

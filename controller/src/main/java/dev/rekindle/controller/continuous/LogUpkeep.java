@@ -183,7 +183,11 @@ final class LogUpkeep implements AutoCloseable {
                 if (copied.last().isEmpty()) {
                     try {
                         held = Optional.of(LogIndex.read(directory.log(to.open)));
-                        Mirror.applyWindow(held.get(), now, DurationText.parse(Recording.window(schedule)), to.ownedSince(directory.namespace()))
+                        Mirror.applyWindow(
+                                        held.get(),
+                                        now,
+                                        DurationText.parse(Recording.window(schedule)),
+                                        to.ownedSince(directory.namespace()))
                                 .ifPresent(this::reportKept);
                     } catch (ObjectStoreException e) {
                         reportKept(e);

@@ -151,6 +151,7 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
         checked = now;
         try {
             requireWanted(schedule, owner);
+            services.schedules().requireAdmitted(schedule);
             start(schedule, directory, now);
         } catch (ProblemException | KubernetesClientException e) {
             obstacle = Problems.of(e, Reason.BUCKET_NOT_FOUND);
@@ -210,7 +211,7 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
                         setup.window(),
                         setup.reservedBytes(),
                         RecorderOptions.DEFAULTS,
- store.ownedSince(directory.namespace()));
+                        store.ownedSince(directory.namespace()));
                 if (!services.claimed().add(directory)) {
                     throw new ProblemException(Reason.PENDING, "another schedule is storing its last changes");
                 }

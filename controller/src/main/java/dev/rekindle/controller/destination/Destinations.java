@@ -5,6 +5,7 @@ import dev.rekindle.api.destination.ControlPlaneCopies;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus.Finding;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus.Verdict;
+import dev.rekindle.api.destination.InheritedBackups;
 import dev.rekindle.api.destination.NamespaceAccess;
 import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.destination.OpenDestination.KeyLoader;
@@ -19,6 +20,7 @@ import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +30,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import java.time.Instant;
-import dev.rekindle.api.destination.InheritedBackups;
 
 /**
  * Opens destinations for the namespaces that may use them. It reads from the API server, not from a cache. Thread-safe.

@@ -213,7 +213,8 @@ final class DiscoveryScan {
                     && (!open.requiresSignatures()
                             || SuspectMark.check(open.store(), entry).isPresent());
         } catch (ObjectStoreException e) {
-            if (e.kind() == ObjectStoreException.Kind.UNAVAILABLE || e.kind() == ObjectStoreException.Kind.INTERRUPTED) {
+            if (e.kind() == ObjectStoreException.Kind.UNAVAILABLE
+                    || e.kind() == ObjectStoreException.Kind.INTERRUPTED) {
                 throw e;
             }
             return true; // a restore could not read it either

@@ -69,7 +69,7 @@ final class SegmentCopier implements AutoCloseable {
                 copy();
             } else if (System.nanoTime() - listNanos >= 0) {
                 if (local.continuesAfter(copied.last())) {
-copied = LogCopy.Result.NONE;
+                    copied = LogCopy.Result.NONE;
                     copy();
                 }
                 listNanos = System.nanoTime() + QUIET_INTERVAL.toNanos();

@@ -203,9 +203,10 @@ final class RetentionPass {
             ScheduledBackups own,
             Optional<PreviousRetentionPass> last,
             ProblemException problem) {
-        String message = StatusText.truncate(
-                (problem.reason() == Reason.POLICY_MISSING ? "cannot tell which backups are the schedule's (" : "cannot list the store (")
-                        + problem.reason() + "); no backups were deleted: " + problem.userMessage());
+        String message = StatusText.truncate((problem.reason() == Reason.POLICY_MISSING
+                        ? "cannot tell which backups are the schedule's ("
+                        : "cannot list the store (")
+                + problem.reason() + "); no backups were deleted: " + problem.userMessage());
         LOG.atWarn().addKeyValue("schedule", ScheduleId.of(schedule)).log("retention {}", message);
         RetentionReport report = last.map(pass -> RetentionReportBuilder.builder(pass.report()))
                 .orElseGet(() ->

@@ -34,7 +34,8 @@ class ContinuousReportsTest {
     }
 
     private static ContinuousReport at(long revision) {
-        var window = new RestoreWindow(List.of(new RestoreWindow.Range("a", NOW, NOW, 1, revision)), List.of(), 1, 1, Optional.empty());
+        var window = new RestoreWindow(
+                List.of(new RestoreWindow.Range("a", NOW, NOW, 1, revision)), List.of(), 1, 1, Optional.empty());
         return ContinuousReports.of(
                 new LogStatus(
                         true,

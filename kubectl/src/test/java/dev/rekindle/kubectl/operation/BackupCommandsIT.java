@@ -123,7 +123,8 @@ class BackupCommandsIT {
                     .contains(backup);
         }
         assertThat(failures).hasPositiveValue();
-        assertThat(new ResourceFollower(namespace.client(), listener, false).await(backup, _ -> false, Duration.ofMinutes(1)))
+        assertThat(new ResourceFollower(namespace.client(), listener, false)
+                        .await(backup, _ -> false, Duration.ofMinutes(1)))
                 .isEmpty();
     }
 

@@ -70,9 +70,7 @@ final class CredentialSources {
         return AwsCredentialsProviderChain.of(
                 SystemPropertyCredentialsProvider.create(),
                 EnvironmentVariableCredentialsProvider.create(),
-                ProfileCredentialsProvider.builder()
-                        .profileFile(PROFILES)
-                        .build());
+                ProfileCredentialsProvider.builder().profileFile(PROFILES).build());
     }
 
     private static AwsCredentialsProvider webIdentity(S3Credentials.WebIdentity identity, S3Connection connection) {

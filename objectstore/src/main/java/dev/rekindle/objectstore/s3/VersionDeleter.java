@@ -3,12 +3,12 @@ package dev.rekindle.objectstore.s3;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
+import java.time.Instant;
 import java.util.Optional;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 import software.amazon.awssdk.services.s3.model.DeleteObjectResponse;
-import java.time.Instant;
 
 /**
  * Deletes exactly the version that a HEAD returned, without creating a delete marker. Ignores interrupts so that the
@@ -56,7 +56,7 @@ final class VersionDeleter {
             ObjectStoreException explained = calls.errors().explain("delete", calls.locationOf(key), e);
             throw seen.lockedUntil()
                     .map(until -> locked(key, until, " (" + S3Errors.code(e) + ", status " + e.statusCode() + ")"))
-.orElse(explained);
+                    .orElse(explained);
         } catch (SdkException e) {
             throw calls.errors().explain("delete", calls.locationOf(key), e);
         }

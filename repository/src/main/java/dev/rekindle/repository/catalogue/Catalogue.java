@@ -127,7 +127,8 @@ public record Catalogue(
                 case BackupState.Complete _ when entry.verified() -> verified++;
                 case BackupState.Complete _, BackupState.Suspect _ -> suspect++;
                 case BackupState.ManifestUnreadable _ when entry.checkFailure().isPresent() -> unchecked++;
-                case BackupState.ManifestUnreadable _ when !entry.signatureCheck().permits() -> suspect++;
+                case BackupState.ManifestUnreadable _
+                when !entry.signatureCheck().permits() -> suspect++;
                 case BackupState.ObjectWithoutManifest _,
                         BackupState.ManifestUnreadable _,
                         BackupState.ManifestOfAnother _ -> incomplete++;

@@ -5,9 +5,11 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectPage;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.objectstore.PageToken;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.repository.BackupKeys;
@@ -18,11 +20,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Comparator;
-import dev.rekindle.objectstore.ObjectPage;
-import dev.rekindle.objectstore.PageToken;
 import java.util.function.Consumer;
 
 /**
@@ -99,13 +99,15 @@ public record ChangeLog(
     }
 
     private ObjectStoreException missing(SegmentId id) {
-        return new ObjectStoreException(ObjectStoreException.Kind.NOT_FOUND, "no object at " + store.location() + key(id));
+        return new ObjectStoreException(
+                ObjectStoreException.Kind.NOT_FOUND, "no object at " + store.location() + key(id));
     }
 
     /** Reads and checks only the header of a segment. */
     public StoredSegment header(ListedSegment segment) throws IOException {
         ByteString start = fetch(segment, HEADER_BYTES);
-        return parse(segment, SegmentFile.hasHeader(start) ? start : fetch(segment, SegmentFile.MAX_HEADER_BYTES)).stored();
+        return parse(segment, SegmentFile.hasHeader(start) ? start : fetch(segment, SegmentFile.MAX_HEADER_BYTES))
+                .stored();
     }
 
     /** Reads consecutive segments of one timeline, and checks their chain. The caller closes the result. */
@@ -117,9 +119,7 @@ public record ChangeLog(
     public SegmentReader read(SegmentSpan span) {
         var walk = new SpanWalk(this, span);
         return new SegmentReader(
-                this,
-                span.count(),
-                position -> walk.find(position).orElseThrow(() -> missing(span.get(position))));
+                this, span.count(), position -> walk.find(position).orElseThrow(() -> missing(span.get(position))));
     }
 
     /** Passes on the headers of a span, in order. */

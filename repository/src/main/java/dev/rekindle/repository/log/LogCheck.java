@@ -38,8 +38,7 @@ public record LogCheck(long segments, long bytes, long notDecoded, List<String> 
                 }
             }
         }
-        return new LogCheck(SegmentSpan.count(layout.spans()), layout.bytes(), notDecoded,
-                List.copyOf(problems));
+        return new LogCheck(SegmentSpan.count(layout.spans()), layout.bytes(), notDecoded, List.copyOf(problems));
     }
 
     /** Describes each hole, by the segment after it. Retention shortens only the start of a log. */

@@ -1,19 +1,19 @@
 package dev.rekindle.repository.log;
 
+import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.encoding.ObjectEncoding;
 import dev.rekindle.repository.manifest.ManifestSigner;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.TreeSet;
-import java.util.HashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import dev.rekindle.repository.BackupKeys;
 
 /**
  * Copies the segments that another log lacks, oldest first, and checks each. Programs use it through a mirror.

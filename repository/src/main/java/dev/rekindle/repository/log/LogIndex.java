@@ -9,6 +9,7 @@ import dev.rekindle.repository.manifest.Manifest;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -20,9 +21,8 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayDeque;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The layout of a change log, matched with the backups beside it. It reads few headers and no changes, so it needs no private key
@@ -233,8 +233,8 @@ public final class LogIndex {
                 SegmentHeader first = header(listed);
                 for (CatalogueEntry base : part.bases()) {
                     if (revision(base) >= first.afterRevision() && base.time().isAfter(first.start())) {
-                        return Optional.of(Collections.max(List.of(
-                                range(part.run(), base).from(), RestoreWindow.roundUp(first.start()))));
+                        return Optional.of(Collections.max(
+                                List.of(range(part.run(), base).from(), RestoreWindow.roundUp(first.start()))));
                     }
                 }
             }
@@ -273,7 +273,8 @@ public final class LogIndex {
 
     private boolean hasLostEnd(List<RestorableRun> parts) {
         return layout.last()
-                .filter(last -> parts.isEmpty() || !parts.getLast().run().last().id().equals(last))
+                .filter(last ->
+                        parts.isEmpty() || !parts.getLast().run().last().id().equals(last))
                 .isPresent();
     }
 
@@ -362,7 +363,8 @@ public final class LogIndex {
             gaps.add(
                     parts.isEmpty()
                             ? new Gap(
-                                    RestoreWindow.roundUp(time(layout.spans().getFirst().first(), SegmentHeader::start)),
+                                    RestoreWindow.roundUp(
+                                            time(layout.spans().getFirst().first(), SegmentHeader::start)),
                                     end,
                                     runs.isEmpty() ? cause(damaged.firstEntry().getValue()) : NO_BASE)
                             : gapAfter(parts.getLast(), end, runs));

@@ -85,9 +85,8 @@ public final class LogLayout {
 
     /** Lists the presumed folders of a span. Returns whether it had any. */
     boolean listPresumed(SegmentSpan span) throws IOException {
-        List<SegmentId> found = presumed().stream()
-                .filter(within(span)::containsKey)
-                .toList();
+        List<SegmentId> found =
+                presumed().stream().filter(within(span)::containsKey).toList();
         for (SegmentId folder : found) {
             list(folder);
         }
@@ -132,7 +131,8 @@ public final class LogLayout {
                     storeSkips = false;
                     continue;
                 }
-                if (!open.isEmpty() && !open.getLast().id().folder().equals(segment.id().folder())) {
+                if (!open.isEmpty()
+                        && !open.getLast().id().folder().equals(segment.id().folder())) {
                     close(open, found);
                 }
                 open.add(segment);
@@ -229,8 +229,9 @@ public final class LogLayout {
 
     /** Segments are written once and in order. Returns those of a folder whose time or size says otherwise. */
     private List<ListedSegment> touched(List<ListedSegment> listed) {
-        Optional<Folder> before =
-                Optional.ofNullable(folders.get(listed.getFirst().id().folder())).filter(folder -> folder.round() > 0);
+        Optional<Folder> before = Optional.ofNullable(
+                        folders.get(listed.getFirst().id().folder()))
+                .filter(folder -> folder.round() > 0);
         var touched = new ArrayList<ListedSegment>();
         for (int i = 0; i < listed.size(); i++) {
             ListedSegment segment = listed.get(i);

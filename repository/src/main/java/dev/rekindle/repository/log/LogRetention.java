@@ -150,7 +150,8 @@ public record LogRetention(Set<ObjectKey> bases, List<SegmentSpan> expired, Inst
         Outcome outcome = deleteExpired(log, false);
         Optional<ObjectStoreException> ofPins = Optional.empty();
         for (StoredObject pin : pins.stream()
-                .filter(pin -> !wanted.contains(pin.key()) && !pin.lastModified().isBefore(ownedSince))
+                .filter(pin ->
+                        !wanted.contains(pin.key()) && !pin.lastModified().isBefore(ownedSince))
                 .sorted(Comparator.comparing(StoredObject::lastModified))
                 .toList()) {
             ofPins = ofPins.isPresent() ? ofPins : delete(log, pin);

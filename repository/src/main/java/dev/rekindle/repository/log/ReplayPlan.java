@@ -27,7 +27,7 @@ public record ReplayPlan(
         long highestRevision) {
 
     public ReplayPlan {
-        
+
         laterBackups = List.copyOf(laterBackups);
     }
 

@@ -1,5 +1,6 @@
 package dev.rekindle.repository.log;
 
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.google.protobuf.ByteString;
@@ -28,14 +29,23 @@ public final class SegmentFile {
     /** The size limit of a segment, stored or decoded. One revision can exceed the size at which a recorder seals. */
     public static final int MAX_BYTES = 96 << 20;
 
-    /** The size limit of the two lines before the body. */
-    static final int MAX_HEADER_BYTES = 4 << 20;
+    /** The size limit of the two lines before the body. Earlier releases put the marks of a day without a store into one header. */
+    static final int MAX_HEADER_BYTES = 16 << 20;
+    /** Enough for that many marks. Shorter values would take more memory. */
+    private static final int MAX_HEADER_TOKENS = 2_000_000;
     /** Each change takes more heap than its few bytes in the body. */
     private static final int MAX_CHANGES = 1 << 20;
 
     private static final int FORMAT = 1;
     private static final ByteString NEWLINE = ByteString.copyFromUtf8("\n");
     private static final ObjectMapper JSON = ManifestJson.newMapper().disable(SerializationFeature.INDENT_OUTPUT);
+
+    static {
+        JSON.getFactory()
+                .setStreamReadConstraints(StreamReadConstraints.builder()
+                        .maxTokenCount(MAX_HEADER_TOKENS)
+                        .build());
+    }
 
     record Line(int format, SegmentHeader segment, Body body) {}
 

@@ -1,11 +1,11 @@
 package dev.rekindle.repository.log;
 
 import dev.rekindle.repository.BackupKeys;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.time.DateTimeException;
 
 /**
  * The place of a segment in a log. Its key depends on nothing else, so only one recorder can create it.

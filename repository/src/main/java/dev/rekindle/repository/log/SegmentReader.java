@@ -4,11 +4,11 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.CompletableFuture;
 
 /** Reads segments in order, and fetches the following ones meanwhile, within a limit of memory. Not thread-safe. */
 public final class SegmentReader implements AutoCloseable {
@@ -70,7 +70,8 @@ public final class SegmentReader implements AutoCloseable {
     private Fetch fetch(long at) {
         try {
             ListedSegment segment = lookup.at(at);
-            return new Fetch(threads.submit(() -> log.file(segment)), segment.object().size());
+            return new Fetch(
+                    threads.submit(() -> log.file(segment)), segment.object().size());
         } catch (IOException e) {
             return new Fetch(CompletableFuture.failedFuture(e), e instanceof LogException ? 0 : MAX_AHEAD_BYTES);
         }

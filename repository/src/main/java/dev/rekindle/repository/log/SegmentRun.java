@@ -1,5 +1,6 @@
 package dev.rekindle.repository.log;
 
+import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.manifest.Manifest;
 import java.io.IOException;
 import java.time.Duration;
@@ -7,7 +8,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import dev.rekindle.repository.catalogue.CatalogueEntry;
 
 /** Consecutive segments of one timeline. Searches read few headers, and each only once. Not thread-safe. */
 public final class SegmentRun {

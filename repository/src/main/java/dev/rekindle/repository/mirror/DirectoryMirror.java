@@ -17,6 +17,7 @@ import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.LogCopy;
 import dev.rekindle.repository.log.LogException;
 import dev.rekindle.repository.log.LogIndex;
+import dev.rekindle.repository.log.LogLayout;
 import dev.rekindle.repository.log.RestorableRun;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.select.Chosen;
@@ -39,7 +40,6 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.rekindle.repository.log.LogLayout;
 
 /** Runs every step of a {@link Mirror} once, so that the copy restores and doubts what its source does. It deletes no data. */
 public final class DirectoryMirror {
@@ -67,7 +67,8 @@ public final class DirectoryMirror {
             if (!problems.isEmpty()) {
                 throw new LogException(
                         LogException.Reason.DAMAGED,
-                        problems.size() + (problems.size() < LogCopy.MAX_PROBLEMS ? "" : " or more") + " of the segments could not be copied: "
+                        problems.size() + (problems.size() < LogCopy.MAX_PROBLEMS ? "" : " or more")
+                                + " of the segments could not be copied: "
                                 + problems.getFirst().message());
             }
             if (!failed.isEmpty()) {
@@ -206,7 +207,10 @@ public final class DirectoryMirror {
     }
 
     private LogIndex listOwnLog(ObjectPrefix directory, Set<String> clusters) throws IOException {
-        source.index(directory).listPresumed(Integer.MAX_VALUE).runs().forEach(run -> clusters.add(run.last().clusterId()));
+        source.index(directory)
+                .listPresumed(Integer.MAX_VALUE)
+                .runs()
+                .forEach(run -> clusters.add(run.last().clusterId()));
         var held = new LogIndex(LogLayout.outline(target).listAll(), List.of());
         if (!held.runs().isEmpty()
                 && !clusters.contains(held.runs().getLast().last().clusterId())) {

@@ -143,6 +143,8 @@ public final class Mirror {
     /** Leaves what an earlier owner has stored. */
     public static Optional<ObjectStoreException> applyWindow(
             LogIndex target, Instant now, Duration window, Instant ownedSince) throws IOException {
-        return LogRetention.plan(target, now, window, ownedSince).applyAsAllowed(target.log()).denied();
+        return LogRetention.plan(target, now, window, ownedSince)
+                .applyAsAllowed(target.log())
+                .denied();
     }
 }

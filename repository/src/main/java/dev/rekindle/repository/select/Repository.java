@@ -16,6 +16,7 @@ import dev.rekindle.repository.history.Observation;
 import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.LogException;
 import dev.rekindle.repository.log.LogIndex;
+import dev.rekindle.repository.log.LogLayout;
 import dev.rekindle.repository.log.RestorePoint;
 import dev.rekindle.repository.manifest.ManifestVerifier;
 import java.io.IOException;
@@ -30,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import dev.rekindle.repository.log.LogLayout;
 
 /** The backups, change logs and history below a prefix. It lists each once, and never writes. Not thread-safe; the caller closes the store. */
 public final class Repository {

@@ -15,11 +15,13 @@ import dev.rekindle.repository.manifest.ManifestVerifier;
 import dev.rekindle.repository.manifest.TestKey;
 import dev.rekindle.repository.mirror.Mirror;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -111,7 +113,23 @@ class ChangeLogTest {
         assertThat(LogCheck.of(signed).problems())
                 .satisfiesExactly(
                         later -> assertThat(later).contains("has no signature"),
-                        large -> assertThat(large).contains("0000000002.segment", "more than 4194304 bytes"));
+                        large -> assertThat(large).contains("0000000002.segment", "more than 16777216 bytes"));
+    }
+
+    @Test
+    void readsTheMarksOfADayButNoHeaderOfTinyValues() throws IOException {
+        Path file = written.timeline(0, 100, 1).getFirst();
+        SegmentHeader first = written.log.header(written.log.list().getFirst()).header();
+        SegmentHeader day = first.withId(first.id().next())
+                .withAfterRevision(first.lastRevision())
+                .withMarks(Collections.nCopies(86_400, first.marks().getLast()));
+        written.log.append(SegmentFile.seal(day, List.of(), ObjectEncoding.PLAIN, Optional.empty()));
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        Files.writeString(
+                file, "{\"x\":[" + "0,".repeat(2_000_000) + "0]," + text.substring(1), StandardCharsets.ISO_8859_1);
+
+        assertThat(written.log.header(day.id()).header().marks()).hasSize(86_400);
+        assertThatThrownBy(() -> written.log.header(first.id())).hasMessageContaining("its header is unreadable");
     }
 
     @Test

@@ -50,7 +50,8 @@ public record GeneratedLog(Instant start, long length) {
 
     /** Returns the sequence of a key, if it is one of this timeline. */
     public Optional<Long> sequence(String key) {
-        return Optional.of(firstAfter(key) - 1).filter(found -> found > 0 && key(found).equals(key));
+        return Optional.of(firstAfter(key) - 1)
+                .filter(found -> found > 0 && key(found).equals(key));
     }
 
     /** Returns the end of a segment, at which etcd has the revision of its sequence. */

@@ -94,7 +94,9 @@ class LongLogTest {
     @Test
     void stopsDeletingAtTheFirstLock() throws IOException {
         GeneratedStore store = store(MONTH, DAY);
-        var index = new LogIndex(LogLayout.outline(store.changeLog()), repository(store).catalogue().entries());
+        var index = new LogIndex(
+                LogLayout.outline(store.changeLog()),
+                repository(store).catalogue().entries());
 
         assertThat(Mirror.applyWindow(index, MONTH.time(MONTH.length()), Duration.ofDays(1)))
                 .isPresent();

@@ -69,7 +69,9 @@ class DrillPodIT {
     @Test
     void allowsOneShapeAndOnlyWithTheAddOn() {
         create(policies.admin(), "{apiVersion: v1, kind: ServiceAccount, metadata: {name: etcd}}");
-        create(policies.admin(), "{apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: drill-test}, handler: other}");
+        create(
+                policies.admin(),
+                "{apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: drill-test}, handler: other}");
         String pod = pod(
                 create(
                         policies.admin(),
@@ -135,7 +137,11 @@ class DrillPodIT {
                 .forEach(variable -> variable.setExpression(images));
         policy.getMetadata().setManagedFields(List.of());
         policy.getMetadata().setResourceVersion(null);
-        policies.admin().resource(policy).fieldManager("kubectl").forceConflicts().serverSideApply();
+        policies.admin()
+                .resource(policy)
+                .fieldManager("kubectl")
+                .forceConflicts()
+                .serverSideApply();
     }
 
     /** Admission reads pods, namespaces and PriorityClasses from caches. */

@@ -64,7 +64,8 @@ record ReplayLookup(KubernetesClient client, Destinations destinations, SourceLo
                 var _ = destinations.acquirePermit(open)) {
             var warnings = new ArrayList<String>();
             Repository repository = lookup.repository(open, namespace, place.cluster(), warnings);
-            Chosen chosen = resolve(repository, open.rules(Rule.REFUSE_DOUBTFUL_POINT), request, point, running, warnings);
+            Chosen chosen =
+                    resolve(repository, open.rules(Rule.REFUSE_DOUBTFUL_POINT), request, point, running, warnings);
             if (point.timeline() == null && !place.byUrls()) {
                 String base = chosen.backup().key().value();
                 SourceKind.requireToFit(

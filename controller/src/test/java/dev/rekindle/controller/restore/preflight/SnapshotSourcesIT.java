@@ -152,7 +152,10 @@ class SnapshotSourcesIT {
         put(stored.key() + ".suspect", new byte[1]);
         String latest = "{latest: {cluster: etcd, destination: {name: " + fixture.namespace() + "}}}";
 
-        assertThat(fixture.sources().choose(of("marked", latest), Optional.empty()).object().key())
+        assertThat(fixture.sources()
+                        .choose(of("marked", latest), Optional.empty())
+                        .object()
+                        .key())
                 .isEqualTo(stored.key());
     }
 

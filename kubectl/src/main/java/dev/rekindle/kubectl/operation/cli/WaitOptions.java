@@ -69,7 +69,9 @@ final class WaitOptions {
 
     static ResourceFollower follower(CommandContext context, HasMetadata resource, boolean createsPods) {
         return new ResourceFollower(
-                context.namespace().client(), new ProgressPrinter(context.console()::progress, Responder.of(resource)), createsPods);
+                context.namespace().client(),
+                new ProgressPrinter(context.console()::progress, Responder.of(resource)),
+                createsPods);
     }
 
     private PluginException timedOut(HasMetadata resource, String problem, String next) {

@@ -151,7 +151,9 @@ final class Operator implements AutoCloseable {
     private void installPolicies() throws IOException {
         for (String file : List.of("access.yaml", "controller-only.yaml")) {
             client.resourceList(Files.readString(CRDS.resolveSibling("policy").resolve(file))).items().stream()
-                    .filter(item -> item.getMetadata().getName().matches("(restore-access|destination-access|controller-only)\\..*"))
+                    .filter(item -> item.getMetadata()
+                            .getName()
+                            .matches("(restore-access|destination-access|controller-only)\\..*"))
                     .forEach(item -> created.add(client.resource(item).create()));
         }
     }

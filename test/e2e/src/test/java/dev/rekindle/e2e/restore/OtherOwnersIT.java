@@ -291,7 +291,8 @@ class OtherOwnersIT {
 
     private void undo(String restore) {
         kubectl("patch etcdrestore " + restore + " --type=merge -p '{\"spec\": {\"undo\": true}}'");
-        assertThat(plugin.run("wait restore/" + restore + " --create-pods").out()).contains("the old data is in service again");
+        assertThat(plugin.run("wait restore/" + restore + " --create-pods").out())
+                .contains("the old data is in service again");
     }
 
     private static long count(PodEtcd member, String prefix) {

@@ -11,11 +11,11 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.time.Duration;
 
 /**
  * Starts a single-drive MinIO, which has every S3 feature that backups use. It is licensed under the AGPL; only tests
