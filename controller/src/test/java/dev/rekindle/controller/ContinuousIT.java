@@ -180,15 +180,14 @@ class ContinuousIT {
             var log = GeneratedLog.endingAt(Instant.now().minus(Duration.ofDays(40)), 3);
             store.otherwise(new GeneratedBucket(bucket, log));
             for (InheritedBackups rule : List.of(InheritedBackups.REFUSED, InheritedBackups.ALLOWED)) {
-                String directory = "edge-" + rule.ordinal();
+                String number = rule == InheritedBackups.ALLOWED ? "1" : "0";
                 String destination = site.destination(
                         bucket,
                         bucket.server().access().at(store.url()),
                         "{from: All}",
                         "inheritedBackups: " + Serialization.asJson(rule));
-                awaitReason(schedule(site, "s-" + rule.ordinal(), directory, etcd, destination), Reason.RUNNING);
+                awaitReason(schedule(site, "s-" + number, "edge-" + number, etcd, destination), Reason.RUNNING);
             }
-            String allowed = "/edge-" + InheritedBackups.ALLOWED.ordinal() + "/";
             Supplier<List<String>> deleted = () -> store.requests().stream()
                     .filter(request ->
                             request.method().equals("DELETE") && request.path().endsWith(".segment"))
@@ -196,7 +195,7 @@ class ContinuousIT {
                     .toList();
 
             Await.pollSlowly("retention", TIMEOUT, () -> !deleted.get().isEmpty());
-            assertThat(deleted.get()).allMatch(path -> path.contains(allowed));
+            assertThat(deleted.get()).allMatch(path -> path.contains("/edge-1/"));
         }
     }
 

@@ -72,7 +72,7 @@ class ContinuousMonthIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 30})
+    @ValueSource(ints = {30, 1})
     void recordsTwentyEtcds(int days) throws Exception {
         var log = GeneratedLog.endingAt(Instant.now().minusSeconds(60), days * DAY);
         try (FaultServer store = FaultServer.inFrontOf(bucket.server().endpoint())) {
