@@ -9,7 +9,6 @@ import dev.rekindle.repository.manifest.Manifest;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,12 +16,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The layout of a change log, matched with the backups beside it. It reads few headers and no changes, so it needs no private key
@@ -35,9 +31,6 @@ public final class LogIndex {
 
     private static final String NO_BASE = "no full backup precedes these changes";
 
-    /** After this many unreadable segments in a row, a search finds the end of the damage. */
-    private static final int MAX_PROBED = 16;
-
     /** Reads headers. */
     public interface Search<T> {
         T run() throws IOException;
@@ -46,18 +39,18 @@ public final class LogIndex {
     private final ChangeLog log;
     private final LogLayout layout;
     private final List<CatalogueEntry> backups;
-    private final Map<SegmentId, SegmentHeader> headers = new HashMap<>();
-    private final NavigableMap<SegmentId, LogException> damaged = new TreeMap<>();
-    private Map<SegmentId, SegmentHeader> earlierHeaders = Map.of();
-    /** The layout without unreadable ends. */
-    private List<SegmentSpan> usable;
-    /** Both are kept until more damage is found. */
-    private @Nullable List<SegmentRun> knownRuns;
+    private final ReadableRuns readable;
+    /** The parts hold as long as the runs do. */
+    private List<SegmentRun> matchedRuns = List.of();
 
-    private @Nullable List<RestorableRun> knownParts;
+    private List<RestorableRun> knownParts = List.of();
 
     /** Of the entries, only verified backups in the log's directory count. */
     public LogIndex(LogLayout layout, Collection<CatalogueEntry> entries) {
+        this(layout, entries, new ReadableRuns(layout));
+    }
+
+    private LogIndex(LogLayout layout, Collection<CatalogueEntry> entries, ReadableRuns readable) {
         this.log = layout.log();
         this.layout = layout;
         this.backups = entries.stream()
@@ -65,8 +58,7 @@ public final class LogIndex {
                         && entry.directory().equals(log.directory().value()))
                 .sorted(CatalogueEntry.NEWEST_FIRST.reversed())
                 .toList();
-        this.usable = layout.spans();
-        damaged.putAll(layout.damaged());
+        this.readable = readable;
     }
 
     /** Lists the recent part of a log, and reads the backups beside it. */
@@ -93,17 +85,13 @@ public final class LogIndex {
 
     /** Matches the layout, as it is by now, with these backups. The headers that this index has used are not read again. */
     public LogIndex with(Collection<CatalogueEntry> entries) {
-        var other = new LogIndex(layout, entries);
-        other.earlierHeaders = headers;
-        other.damaged.putAll(damaged);
-        other.damaged.keySet().removeIf(id -> !layout.contains(id));
-        return other;
+        return new LogIndex(layout, entries, readable.renewed());
     }
 
     /** Lists up to this many of the folders that are only presumed, newest first. */
     public LogIndex listPresumed(int folders) throws IOException {
         layout.listPresumed(folders);
-        followLayout();
+        readable.followLayout();
         return this;
     }
 
@@ -111,23 +99,14 @@ public final class LogIndex {
     public boolean listPresumed(SegmentSpan span) throws IOException {
         boolean listed = layout.listPresumed(span);
         if (listed) {
-            followLayout();
+            readable.followLayout();
         }
         return listed;
     }
 
-    private void followLayout() {
-        usable = layout.spans();
-        damaged.putAll(layout.damaged());
-        knownRuns = null;
-        knownParts = null;
-    }
-
     /** Leaves out a segment whose damage only a reader of its changes could find. */
     public void exclude(SegmentId segment, LogException damage) {
-        damaged.put(segment, damage);
-        knownRuns = null;
-        knownParts = null;
+        readable.exclude(segment, damage);
     }
 
     /** Returns the log. */
@@ -145,64 +124,14 @@ public final class LogIndex {
         return backups;
     }
 
-    /** Fails if a newer release wrote one of the segments that were read. Only that release knows what they need. */
+    /** Fails if a newer release wrote one of the segments that were read. */
     void requireKnownFormat() throws LogException {
-        for (LogException damage : damaged.values()) {
-            if (damage.reason() == LogException.Reason.LATER_FORMAT) {
-                throw damage;
-            }
-        }
+        readable.requireKnownFormat();
     }
 
     /** Returns the unbroken parts of the log, oldest first, with or without a backup. */
     public List<SegmentRun> runs() throws IOException {
-        if (knownRuns != null) {
-            return knownRuns;
-        }
-        var runs = new ArrayList<SegmentRun>();
-        for (var open = new ArrayDeque<>(usable); !open.isEmpty(); ) {
-            SegmentSpan span = withReadableEnds(open.removeFirst());
-            SegmentId bad = damaged.ceilingKey(span.first());
-            if (bad != null && span.contains(bad)) {
-                open.addFirst(span.from(bad.next()));
-                open.addFirst(span.before(bad));
-            } else if (!span.isEmpty()) {
-                runs.add(new SegmentRun(span, this::header));
-            }
-        }
-        usable = runs.stream().map(SegmentRun::segments).toList();
-        knownRuns = List.copyOf(runs);
-        return knownRuns;
-    }
-
-    private SegmentSpan withReadableEnds(SegmentSpan span) throws IOException {
-        // A search from one end can jump over all that is readable near the other.
-        SegmentSpan shorter = withReadableEnd(span);
-        SegmentSpan rest = shorter.isEmpty() ? span : shorter;
-        return withReadableEnd(rest.slice(countUnreadable(rest.count(), rest::get), rest.count()));
-    }
-
-    private SegmentSpan withReadableEnd(SegmentSpan span) throws IOException {
-        return span.slice(0, span.count() - countUnreadable(span.count(), i -> span.get(span.count() - 1 - i)));
-    }
-
-    /** Counts the unreadable segments at one end. All from before a change of keys may be, so a long row is searched. */
-    private long countUnreadable(long count, LongFunction<SegmentId> fromEnd) throws IOException {
-        long bad = -1;
-        long good = 0;
-        while (good < count && !isReadable(fromEnd.apply(good))) {
-            bad = good;
-            good = good < MAX_PROBED || good == count - 1 ? good + 1 : Math.min(2 * good, count - 1);
-        }
-        while (good - bad > 1) {
-            long middle = (bad + good) / 2;
-            if (isReadable(fromEnd.apply(middle))) {
-                good = middle;
-            } else {
-                bad = middle;
-            }
-        }
-        return good;
+        return readable.runs();
     }
 
     /** Returns what can be restored. */
@@ -230,7 +159,7 @@ public final class LogIndex {
                 return Optional.of(part.range().from());
             }
             if (part.run().segments().contains(listed)) {
-                SegmentHeader first = header(listed);
+                SegmentHeader first = readable.header(listed);
                 for (CatalogueEntry base : part.bases()) {
                     if (revision(base) >= first.afterRevision() && base.time().isAfter(first.start())) {
                         return Optional.of(Collections.max(
@@ -280,7 +209,7 @@ public final class LogIndex {
 
     /** Returns the runs that have a backup, oldest first. */
     public List<RestorableRun> restorable() throws IOException {
-        if (knownParts != null) {
+        if (matchedRuns.equals(runs())) {
             return knownParts;
         }
         knownParts = aroundDamage(() -> {
@@ -310,6 +239,7 @@ public final class LogIndex {
                     parts.add(new RestorableRun(run, own, range(run, own.getFirst())));
                 }
             }
+            matchedRuns = runs;
             return List.copyOf(parts);
         });
         return knownParts;
@@ -366,16 +296,16 @@ public final class LogIndex {
                                     RestoreWindow.roundUp(
                                             time(layout.spans().getFirst().first(), SegmentHeader::start)),
                                     end,
-                                    runs.isEmpty() ? cause(damaged.firstEntry().getValue()) : NO_BASE)
+                                    runs.isEmpty() ? cause(readable.damaged().firstEntry().getValue()) : NO_BASE)
                             : gapAfter(parts.getLast(), end, runs));
         }
         return gaps;
     }
 
     private Instant time(SegmentId segment, Function<SegmentHeader, Instant> field) throws IOException {
-        return damaged.containsKey(segment)
+        return readable.damaged().containsKey(segment)
                 ? log.find(segment).map(each -> each.object().lastModified()).orElse(layout.modified())
-                : field.apply(header(segment));
+                : field.apply(readable.header(segment));
     }
 
     private Gap gapAfter(RestorableRun part, Instant end, List<SegmentRun> runs) {
@@ -384,7 +314,7 @@ public final class LogIndex {
                 .map(SegmentRun::first)
                 .filter(header -> header.id().compareTo(last) > 0)
                 .findFirst();
-        String cause = Optional.ofNullable(damaged.higherEntry(last))
+        String cause = Optional.ofNullable(readable.damaged().higherEntry(last))
                 .filter(bad ->
                         next.isEmpty() || bad.getKey().compareTo(next.get().id()) < 0)
                 .map(bad -> cause(bad.getValue()))
@@ -403,36 +333,7 @@ public final class LogIndex {
 
     /** Repeats a search without the damaged segment that it met, so that damage costs only the times that depend on it. */
     public <T> T aroundDamage(Search<T> search) throws IOException {
-        while (true) {
-            int known = damaged.size();
-            try {
-                return search.run();
-            } catch (LogException e) {
-                if (damaged.size() == known) {
-                    throw e;
-                }
-            }
-        }
-    }
-
-    private boolean isReadable(SegmentId segment) throws IOException {
-        return aroundDamage(
-                () -> !damaged.containsKey(segment) && header(segment).id().equals(segment));
-    }
-
-    private SegmentHeader header(SegmentId segment) throws IOException {
-        SegmentHeader header = headers.getOrDefault(segment, earlierHeaders.get(segment));
-        if (header == null) {
-            try {
-                // The lists that only a replay needs can be long.
-                header = log.header(segment).header().withLeases(List.of()).withLastChanges(List.of());
-            } catch (LogException e) {
-                exclude(segment, e);
-                throw e;
-            }
-        }
-        headers.put(segment, header);
-        return header;
+        return readable.aroundDamage(search);
     }
 
     static Manifest manifest(CatalogueEntry backup) {
