@@ -48,6 +48,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import dev.rekindle.testing.store.S3Request;
 
 /** The whole controller records a real etcd. */
 @ApiServer
@@ -196,6 +197,29 @@ class ContinuousIT {
 
             Await.pollSlowly("retention", TIMEOUT, () -> !deleted.get().isEmpty());
             assertThat(deleted.get()).allMatch(path -> path.contains("/edge-1/"));
+        }
+    }
+
+    @Slow
+    @Test
+    void showsWhatTheStoreHoldsWithoutARecorder(
+            KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket)
+            throws Exception {
+        try (ApiFixture site = ApiFixture.of(api, namespace);
+                EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
+                var _ = RunningController.start(api, site.namespace(), RunningController.Options.DEFAULT)) {
+            var schedule = schedule(site, "edge", "edge", etcd, site.destination(bucket));
+            awaitReason(schedule, Reason.RUNNING);
+            var requests = bucket.server().requests();
+            for (String key : requests.keys(bucket.name())) {
+                if (key.endsWith(".manifest.json")) {
+                    requests.sendOrFail(S3Request.of("DELETE", "/" + bucket.name() + "/" + key));
+                }
+            }
+
+            schedule.patch(MERGE, "{\"spec\": {\"suspend\": true}}");
+
+            await(schedule, status -> requireNonNull(status.continuous()).lastRestorableTime() == null);
         }
     }
 

@@ -122,6 +122,25 @@ public final class ContinuousReports {
         return Objects.requireNonNullElse(report.lagSeconds(), 0L) + (isCurrent ? 0 : Math.max(0, age.toSeconds()));
     }
 
+    /** Replaces what a report says of the store. */
+    static ContinuousReport withStored(ContinuousReport report, RestoreWindow stored) {
+        ContinuousReport listed = of(stored, "", Instant.EPOCH);
+        return new ContinuousReport(
+                report.recording(),
+                report.problem(),
+                report.reportTime(),
+                report.window(),
+                listed.firstRestorableTime(),
+                listed.lastRestorableTime(),
+                listed.lastRevision(),
+                report.checkpointRevision(),
+                report.lagSeconds(),
+                listed.storedBytes(),
+                listed.gapCount(),
+                listed.gaps(),
+                report.activity());
+    }
+
     private static boolean lags(ContinuousReport report) {
         return report.recording() && Objects.requireNonNullElse(report.lagSeconds(), 0L) > BUSY_INTERVAL.toSeconds();
     }

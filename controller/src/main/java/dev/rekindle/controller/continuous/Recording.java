@@ -48,6 +48,7 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
     private final String key;
     private final String uid;
     private final LogUpkeep upkeep;
+    private final UnrecordedLog unrecorded;
     private volatile boolean needsBase;
 
     private @Nullable Running running;
@@ -74,6 +75,7 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
                 + schedule.getMetadata().getName();
         this.uid = schedule.getMetadata().getUid();
         this.upkeep = new LogUpkeep(services, this::event);
+        this.unrecorded = new UnrecordedLog(services);
         this.lastBackup = schedule.getStatus().lastSuccess();
     }
 
@@ -279,12 +281,13 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
             }
             next = ContinuousReports.stopped(
                     left.map(stored -> ContinuousReports.of(stored, window, now))
-                            .orElse(written),
+                            .orElseGet(() -> relisted(schedule, now)),
                     obstacle.userMessage(),
                     window,
                     now);
             problem = Optional.of(obstacle);
         } else {
+            unrecorded.close();
             LogStatus status = running.recorder().status();
             if (!status.recording() && !hasPassed(BASE_DELAY, running.since(), now)) {
                 return; // a restart is no outage
@@ -305,6 +308,17 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
                 || !state(conditions.before().stream()).equals(state(condition.stream()))) {
             services.schedules().reportRecording(schedule, next, condition);
         }
+    }
+
+    /** Returns the written report, with the times that the store has now if they are known. */
+    private @Nullable ContinuousReport relisted(EtcdBackupSchedule schedule, Instant now) {
+        ContinuousReport written = schedule.getStatus().continuous();
+        return written == null || obstacle.reason() == Reason.KEY_TAKEN || schedule.getSpec().continuous() == null
+                ? written
+                : unrecorded
+                        .window(Directory.of(schedule), now)
+                        .map(stored -> ContinuousReports.withStored(written, stored))
+                        .orElse(written);
     }
 
     private static List<String> state(Stream<Condition> conditions) {
@@ -345,7 +359,8 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
 
     @Override
     public void close() {
-        try (upkeep) {
+        try (upkeep;
+                unrecorded) {
             stop();
             EtcdBackupSchedule schedule = services.caches().schedules().store().get(key);
             if (schedule != null && uid.equals(schedule.getMetadata().getUid())) {
