@@ -1,6 +1,6 @@
 package dev.rekindle.controller;
 
-import dev.rekindle.controller.admission.AdmissionMonitor;
+import dev.rekindle.controller.destination.AdmissionMonitor;
 import dev.rekindle.controller.backup.BackupReconciler;
 import dev.rekindle.controller.continuous.Recordings;
 import dev.rekindle.controller.destination.DestinationLists;

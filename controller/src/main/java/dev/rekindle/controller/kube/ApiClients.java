@@ -1,6 +1,6 @@
 package dev.rekindle.controller.kube;
 
-import dev.rekindle.common.tls.CaFileTrustManager;
+import dev.rekindle.common.tls.CaFileTrust;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -81,7 +81,7 @@ public final class ApiClients {
         if (config.getCaCertFile() != null && config.getCaCertData() == null && !config.isTrustCerts()) {
             builder.sslContext(
                     ((StandardHttpClientBuilder<?, ?, ?>) builder).getKeyManagers(),
-                    new TrustManager[] {new CaFileTrustManager(Path.of(config.getCaCertFile()), true)});
+                    new TrustManager[] {new CaFileTrust(Path.of(config.getCaCertFile()), true)});
         }
     }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rekindle.common.process.ExitCode;
-import dev.rekindle.common.tls.CaFileTrustManager;
+import dev.rekindle.common.tls.CaFileTrust;
 import dev.rekindle.common.tls.Trust;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.proxy.ProxyException;
@@ -88,7 +88,7 @@ public final class Cluster implements AutoCloseable {
         config.setHttp2Disable(true);
         try {
             var _ = Trust.only(Files.readAllBytes(caFile)); // fails at the start, not at the first request
-            TrustManager[] trust = {new CaFileTrustManager(caFile, false)};
+            TrustManager[] trust = {new CaFileTrust(caFile, false)};
             return new Cluster(
                     newClient(
                             new ClusterTransport(config, trust, Optional.empty(), Optional.empty(), Optional.empty())),

@@ -1,11 +1,11 @@
-package dev.rekindle.controller.admission;
+package dev.rekindle.controller.destination;
 
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.ConditionStatus;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
-import dev.rekindle.controller.destination.EtcdBackupDestinationStatusBuilder;
+import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.kube.InformerCaches.InformerCache;
 import dev.rekindle.controller.kube.StatusWriter;
 import dev.rekindle.controller.status.Conditions;

@@ -9,7 +9,7 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.X509TrustManager;
 
 /** Trusts the CAs that a file has at each handshake, so that a process outlives their rotation. The JDK adds the check of the host name. */
-public record CaFileTrustManager(Path file, boolean withPublicCas) implements X509TrustManager {
+public record CaFileTrust(Path file, boolean withPublicCas) implements X509TrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
         read().checkServerTrusted(chain, authType);
