@@ -1,8 +1,8 @@
 package dev.rekindle.controller;
 
-import dev.rekindle.controller.destination.AdmissionMonitor;
 import dev.rekindle.controller.backup.BackupReconciler;
 import dev.rekindle.controller.continuous.Recordings;
+import dev.rekindle.controller.destination.AdmissionMonitor;
 import dev.rekindle.controller.destination.DestinationLists;
 import dev.rekindle.controller.destination.DestinationReconciler;
 import dev.rekindle.controller.destination.Destinations;

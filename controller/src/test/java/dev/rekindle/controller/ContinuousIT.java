@@ -32,6 +32,7 @@ import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
 import dev.rekindle.testing.store.ObjectStore;
 import dev.rekindle.testing.store.S3Bucket;
+import dev.rekindle.testing.store.S3Request;
 import dev.rekindle.testing.store.StoreServer;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -48,7 +49,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.rekindle.testing.store.S3Request;
 
 /** The whole controller records a real etcd. */
 @ApiServer

@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +47,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** One controller records busy etcds whose old segments are locked. What that costs is printed. */
 @Tag("soak")
@@ -175,12 +175,17 @@ class ContinuousMonthIT {
     private static String steadyRequests(FaultServer store, int etcds) {
         // A start reads the last hour's headers once, for the chart.
         var reads = new AtomicLong();
-        Await.until("the reads of the start", TIMEOUT, Duration.ofSeconds(10), () -> {
-            long count = store.requests().stream()
-                    .filter(request -> request.header("Range").isPresent())
-                    .count();
-            return count - reads.getAndSet(count) < 10L * etcds;
-        }, () -> "");
+        Await.until(
+                "the reads of the start",
+                TIMEOUT,
+                Duration.ofSeconds(10),
+                () -> {
+                    long count = store.requests().stream()
+                            .filter(request -> request.header("Range").isPresent())
+                            .count();
+                    return count - reads.getAndSet(count) < 10L * etcds;
+                },
+                () -> "");
         int before = store.requests().size();
         Duration period = RecorderOptions.DEFAULTS.checkInterval().multipliedBy(2);
         Instant end = Instant.now().plus(period);

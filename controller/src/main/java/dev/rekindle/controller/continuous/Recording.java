@@ -313,7 +313,9 @@ final class Recording implements AutoCloseable, ContinuousBackup.Listener {
     /** Returns the written report, with the times that the store has now if they are known. */
     private @Nullable ContinuousReport relisted(EtcdBackupSchedule schedule, Instant now) {
         ContinuousReport written = schedule.getStatus().continuous();
-        return written == null || obstacle.reason() == Reason.KEY_TAKEN || schedule.getSpec().continuous() == null
+        return written == null
+                        || obstacle.reason() == Reason.KEY_TAKEN
+                        || schedule.getSpec().continuous() == null
                 ? written
                 : unrecorded
                         .window(Directory.of(schedule), now)

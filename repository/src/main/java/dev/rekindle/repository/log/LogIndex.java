@@ -296,7 +296,11 @@ public final class LogIndex {
                                     RestoreWindow.roundUp(
                                             time(layout.spans().getFirst().first(), SegmentHeader::start)),
                                     end,
-                                    runs.isEmpty() ? cause(readable.damaged().firstEntry().getValue()) : NO_BASE)
+                                    runs.isEmpty()
+                                            ? cause(readable.damaged()
+                                                    .firstEntry()
+                                                    .getValue())
+                                            : NO_BASE)
                             : gapAfter(parts.getLast(), end, runs));
         }
         return gaps;

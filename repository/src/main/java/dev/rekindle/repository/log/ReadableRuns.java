@@ -139,7 +139,11 @@ final class ReadableRuns {
         if (header == null) {
             try {
                 // The lists that only a replay needs can be long.
-                header = layout.log().header(segment).header().withLeases(List.of()).withLastChanges(List.of());
+                header = layout.log()
+                        .header(segment)
+                        .header()
+                        .withLeases(List.of())
+                        .withLastChanges(List.of());
             } catch (LogException e) {
                 exclude(segment, e);
                 throw e;
