@@ -52,7 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("soak")
 @ApiServer
 @Timeout(value = 55, unit = TimeUnit.MINUTES)
-class ContinuousMonthIT {
+class ContinuousMonthScaleIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
     private final KubernetesApi api;
@@ -61,7 +61,7 @@ class ContinuousMonthIT {
     private final Path work;
     private final List<EtcdProcess> etcds = new ArrayList<>();
 
-    ContinuousMonthIT(
+    ContinuousMonthScaleIT(
             KubernetesApi api,
             TestNamespace namespace,
             @ObjectStore(value = StoreServer.MINIO, options = BucketOption.OBJECT_LOCK) S3Bucket bucket,
