@@ -147,16 +147,8 @@ public final class BackupCopy {
             stored = upload.complete();
         }
         Manifest written = complete(publication, keys, stored, form.size(), form.sha256(), () -> {
-            var manifest = new Manifest(
-                    Manifest.ENCODED_FORMAT,
-                    Manifest.StoredBytes.of(stored, form.sha256()),
-                    form.encoding(),
-                    source.snapshot(),
-                    source.source(),
-                    source.backup(),
-                    source.time(),
-                    source.tool(),
-                    source.controlPlane().map(plane -> plane.withFiles(Optional.empty())));
+            Manifest manifest = source.withObject(Manifest.StoredBytes.of(stored, form.sha256()), form.encoding())
+                    .withControlPlane(source.controlPlane().map(plane -> plane.withFiles(Optional.empty())));
             if (files.isPresent()) {
                 return publication.writeWithFiles(
                         keys, request.metadata(), manifest, files.get(), encoding.recipients());

@@ -16,9 +16,10 @@ import java.util.regex.Pattern;
  * <p>IDs and hashes are lower-case hex, times are RFC 3339 in UTC, and sizes are bytes. New fields are optional and
  * older readers ignore them. The format number changes only if older readers must reject the manifest.
  *
- * @param format {@link #FORMAT}, or {@link #ENCODED_FORMAT} with an encoding
+ * @param format {@link #FORMAT}, {@link #ENCODED_FORMAT} with an encoding, or {@link #INEXACT_FORMAT}
  * @param encoding empty for a plain snapshot
  * @param controlPlane present if it was taken with {@code --control-plane}
+ * @param salvage present if it was built from a data directory
  */
 public record Manifest(
         int format,
@@ -29,13 +30,17 @@ public record Manifest(
         Subject backup,
         Times time,
         Tool tool,
-        Optional<ControlPlane> controlPlane) {
+        Optional<ControlPlane> controlPlane,
+        Optional<Salvaged> salvage) {
 
     /** The format of a plain snapshot. */
     public static final int FORMAT = 1;
 
     /** The format of an encoded object, which a format 1 reader would mistake for a damaged snapshot. */
     public static final int ENCODED_FORMAT = 2;
+
+    /** The format of an unconfirmed or partial salvage, encoded or not. Older readers would take it for a backup. */
+    public static final int INEXACT_FORMAT = 3;
 
     private static final Pattern HEX = Pattern.compile("[0-9a-f]{1,64}");
 
@@ -75,6 +80,8 @@ public record Manifest(
      * @param totalKeys the entries of all buckets, as etcd 3.4 and 3.5 count them
      * @param liveKeys the keys that a client can read; older releases counted one too many after a revision bump
      * @param memberClusterId the ID of a cluster bootstrapped from exactly the stored members
+     * @param consistentIndex the last raft entry that the database has applied; absent in older manifests
+     * @param term the raft term of that entry; also absent before etcd 3.5
      */
     public record Content(
             long revision,
@@ -92,11 +99,52 @@ public record Manifest(
             List<StoredMember> members,
             List<String> alarms,
             boolean authEnabled,
-            long leases) {
+            long leases,
+            OptionalLong consistentIndex,
+            OptionalLong term) {
         public Content {
             requireHex("snapshot.statusHash", statusHash);
             members = List.copyOf(members);
             alarms = List.copyOf(alarms);
+        }
+
+        /** Creates a content without a position in the raft log. */
+        public Content(
+                long revision,
+                long bootRevision,
+                OptionalLong compactRevision,
+                OptionalLong scheduledCompactRevision,
+                Optional<Hash> hashKv,
+                String statusHash,
+                long totalKeys,
+                OptionalLong liveKeys,
+                int pageSize,
+                Optional<String> storageVersion,
+                Optional<String> clusterVersion,
+                Optional<String> memberClusterId,
+                List<StoredMember> members,
+                List<String> alarms,
+                boolean authEnabled,
+                long leases) {
+            this(
+                    revision,
+                    bootRevision,
+                    compactRevision,
+                    scheduledCompactRevision,
+                    hashKv,
+                    statusHash,
+                    totalKeys,
+                    liveKeys,
+                    pageSize,
+                    storageVersion,
+                    clusterVersion,
+                    memberClusterId,
+                    members,
+                    alarms,
+                    authEnabled,
+                    leases,
+                    OptionalLong.empty(),
+                    OptionalLong.empty());
         }
 
         /** Returns the revision that a restore expects: that of the HashKV, if there is one. */
@@ -259,15 +307,34 @@ public record Manifest(
     }
 
     public Manifest {
-        if (format != FORMAT && format != ENCODED_FORMAT) {
-            String message = "format is " + format + ", this version of rekindle reads " + FORMAT + " and "
-                    + ENCODED_FORMAT + "; use a newer one";
-            throw format > ENCODED_FORMAT ? new LaterFormatException(message) : new IllegalArgumentException(message);
+        if (format < FORMAT || format > INEXACT_FORMAT) {
+            String message = "format is " + format + ", this version of rekindle reads " + FORMAT + " to "
+                    + INEXACT_FORMAT + "; use a newer one";
+            throw format > INEXACT_FORMAT ? new LaterFormatException(message) : new IllegalArgumentException(message);
         }
-        if (encoding.isPresent() != (format == ENCODED_FORMAT)) {
+        if (isInexact(salvage) != (format == INEXACT_FORMAT)) {
+            throw new IllegalArgumentException("format is " + format + ", which "
+                    + (isInexact(salvage) ? "is not for" : "needs")
+                    + " an unconfirmed or partial salvage; the manifest is damaged");
+        }
+        if (format != formatOf(encoding, salvage)) {
             throw new IllegalArgumentException("format is " + format + ", which "
                     + (encoding.isPresent() ? "has no encoding" : "needs an encoding") + "; the manifest is damaged");
         }
+    }
+
+    /** Creates the manifest of a snapshot that was not salvaged. */
+    public Manifest(
+            int format,
+            StoredBytes object,
+            Optional<StoredEncoding> encoding,
+            Content snapshot,
+            Source source,
+            Subject backup,
+            Times time,
+            Tool tool,
+            Optional<ControlPlane> controlPlane) {
+        this(format, object, encoding, snapshot, source, backup, time, tool, controlPlane, Optional.empty());
     }
 
     /** Creates the manifest of an etcd that is not a control plane's. */
@@ -291,7 +358,36 @@ public record Manifest(
 
     /** Returns a copy that describes this control plane. */
     public Manifest withControlPlane(Optional<ControlPlane> other) {
-        return new Manifest(format, object, encoding, snapshot, source, backup, time, tool, other);
+        return new Manifest(format, object, encoding, snapshot, source, backup, time, tool, other, salvage);
+    }
+
+    /** Returns a copy with this label, in the format that the label needs. */
+    public Manifest withSalvage(Salvaged salvaged) {
+        Optional<Salvaged> other = Optional.of(salvaged);
+        return new Manifest(
+                formatOf(encoding, other), object, encoding, snapshot, source, backup, time, tool, controlPlane, other);
+    }
+
+    /** Returns a copy for the same snapshot in another object. */
+    public Manifest withObject(StoredBytes bytes, Optional<StoredEncoding> other) {
+        return new Manifest(
+                formatOf(other, salvage), bytes, other, snapshot, source, backup, time, tool, controlPlane, salvage);
+    }
+
+    /** Returns whether it is an unconfirmed or partial salvage. */
+    public boolean isInexact() {
+        return isInexact(salvage);
+    }
+
+    private static boolean isInexact(Optional<Salvaged> salvage) {
+        return salvage.isPresent() && !salvage.get().isExact();
+    }
+
+    private static int formatOf(Optional<StoredEncoding> encoding, Optional<Salvaged> salvage) {
+        if (isInexact(salvage)) {
+            return INEXACT_FORMAT;
+        }
+        return encoding.isPresent() ? ENCODED_FORMAT : FORMAT;
     }
 
     /** Returns this manifest with the control plane's files as its object, so that they are decoded like a snapshot. */

@@ -35,21 +35,15 @@ public final class ManifestContent {
                 report.members().stream().map(ManifestContent::member).toList(),
                 report.alarms().stream().map(ManifestContent::alarm).toList(),
                 report.authEnabled(),
-                report.leases());
+                report.leases(),
+                report.consistentIndex(),
+                report.term());
     }
 
     /** Returns the manifest for a copy, with the new key, version and store checksum. */
     public static Manifest forCopy(Manifest manifest, StoredObject copy, Optional<ControlPlane.StoredFiles> files) {
-        return new Manifest(
-                manifest.format(),
-                Manifest.StoredBytes.of(copy, manifest.object().sha256()),
-                manifest.encoding(),
-                manifest.snapshot(),
-                manifest.source(),
-                manifest.backup(),
-                manifest.time(),
-                manifest.tool(),
-                manifest.controlPlane().map(plane -> plane.withFiles(files)));
+        return manifest.withObject(Manifest.StoredBytes.of(copy, manifest.object().sha256()), manifest.encoding())
+                .withControlPlane(manifest.controlPlane().map(plane -> plane.withFiles(files)));
     }
 
     /** Formats an enum for the manifest: {@code OTHERS_DIFFER} becomes {@code others-differ}. */

@@ -338,7 +338,7 @@ class CatalogueReaderIT {
         Path manifest = store.path(planted.manifest());
         var verifier = Optional.of(ManifestVerifier.of(List.of(key.publicPem()), Demand.REQUIRED));
 
-        Files.writeString(manifest, Files.readString(manifest).replace("\"format\": 1", "\"format\": 3"));
+        Files.writeString(manifest, Files.readString(manifest).replace("\"format\": 1", "\"format\": 4"));
         assertThat(new Repository(store, ObjectPrefix.ROOT, verifier, List.of())
                         .resolve(Selector.LATEST, Set.of())
                         .time())
@@ -393,7 +393,7 @@ class CatalogueReaderIT {
     void refusesToSkipNewerBackupOfLaterRelease() throws IOException {
         backups.put("", MONDAY);
         Path later = store.path(backups.put("", TUESDAY).manifest());
-        Files.writeString(later, Files.readString(later).replace("\"format\": 1", "\"format\": 3"));
+        Files.writeString(later, Files.readString(later).replace("\"format\": 1", "\"format\": 4"));
 
         assertThatThrownBy(() -> latest(store, Instant.MAX)).hasMessageContaining("use a newer one");
     }

@@ -50,6 +50,51 @@ class ManifestTest {
     }
 
     @Test
+    void writesBackManifestWithoutIndexAndTerm() throws IOException {
+        String older = golden().replace(",\n    \"consistentIndex\": 50,\n    \"term\": 2", "");
+        Manifest read = ManifestJson.read(older.getBytes(StandardCharsets.UTF_8), "m.json");
+
+        assertThat(read.snapshot().consistentIndex()).isEmpty();
+        assertThat(read.snapshot().term()).isEmpty();
+        assertThat(text(read)).isEqualTo(older);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EXACT, exact, 1, 2", "UNCONFIRMED, unconfirmed, 3, 3", "PARTIAL, partial, 3, 3"})
+    void givesInexactSalvageItsOwnFormat(Salvaged.Label label, String name, int format, int encodedFormat)
+            throws IOException {
+        Manifest plain = manifest().withSalvage(salvaged(label));
+        Manifest copy = plain.withObject(encoded().object(), encoded().encoding()).withControlPlane(Optional.empty());
+
+        assertThat(plain.format()).isEqualTo(format);
+        assertThat(copy.format()).isEqualTo(encodedFormat);
+        assertThat(copy.salvage()).contains(salvaged(label));
+        assertThat(text(plain)).contains("\"label\": \"" + name + "\"");
+        assertThat(ManifestJson.read(ManifestJson.write(plain), "m.json")).isEqualTo(plain);
+        assertThat(ManifestJson.read(ManifestJson.write(copy), "m.json")).isEqualTo(copy);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            "label": "likely"  | true  | salvage.label: this version of rekindle reads exact, unconfirmed and partial
+            "label": "EXACT"   | true  | salvage.label
+            "label": "partial" | false | format is 1, which is not for an unconfirmed or partial salvage
+            "label": null      | false | salvage.label: it is missing
+            "other": "exact"   | false | salvage.label: it is missing
+            "label": 0         | true  | salvage.label
+            """)
+    void neverReadsAnotherLabelAsExact(String field, boolean later, String expected) {
+        String changed = text(manifest().withSalvage(salvaged(Salvaged.Label.EXACT)))
+                .replace("\"label\": \"exact\"", field);
+
+        assertThatThrownBy(() -> ManifestJson.read(changed.getBytes(StandardCharsets.UTF_8), "m.json"))
+                .isInstanceOfSatisfying(
+                        ManifestException.class,
+                        e -> assertThat(e.isOfLaterRelease()).isEqualTo(later))
+                .hasMessageContaining(expected);
+    }
+
+    @Test
     void ignoresFieldsOfLaterVersions() throws IOException {
         String later = golden().replaceFirst("\\{", "{\n  \"signature\": { \"ed25519\": \"…\" },")
                 .replace("\"size\"", "\"encryption\": \"none\",\n    \"size\"");
@@ -60,7 +105,8 @@ class ManifestTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            "format": 1            | "format": 3              | format is 3, this version of rekindle reads 1 and 2; use a newer one
+            "format": 1            | "format": 4              | format is 4, this version of rekindle reads 1 to 3; use a newer one
+            "format": 1            | "format": 3              | format is 3, which needs an unconfirmed or partial salvage
             "format": 1            | "format": 2              | format is 2, which needs an encoding
             "size": 24576          | "size": "24576"          | object.size: it has the wrong type
             "size": 24576          | "size": 2.5              | object.size: it has the wrong type
@@ -173,6 +219,7 @@ class ManifestTest {
         var problems = new ArrayList<String>();
         describe("", schema, json.readTree(golden()), problems);
         describe("", schema, json.readTree(golden(2)), problems);
+        describe("", schema, json.readTree(text(manifest().withSalvage(salvaged(Salvaged.Label.PARTIAL)))), problems);
 
         assertThat(problems).isEmpty();
     }
@@ -198,6 +245,14 @@ class ManifestTest {
                 describe(path + field.getKey() + ".", described, field.getValue(), problems);
             }
         });
+    }
+
+    private static Salvaged salvaged(Salvaged.Label label) {
+        return new Salvaged(label, 42, true, List.of("a note"));
+    }
+
+    private static String text(Manifest manifest) {
+        return new String(ManifestJson.write(manifest), StandardCharsets.UTF_8);
     }
 
     private static Manifest manifest() {
