@@ -14,6 +14,7 @@ import dev.rekindle.repository.encoding.DataKey;
 import dev.rekindle.repository.encoding.TicketValues;
 import dev.rekindle.repository.log.ChangeLog;
 import dev.rekindle.repository.log.ReplayPlan;
+import dev.rekindle.repository.manifest.Salvaged;
 import dev.rekindle.repository.replay.ReplayResult;
 import dev.rekindle.repository.replay.SnapshotBuilder;
 import dev.rekindle.repository.select.Chosen;
@@ -51,6 +52,10 @@ final class SelectedBackup implements SelectedSnapshot {
         this.rules = rules;
         this.chosen = chosen;
         warnExcept(List.of());
+        chosen.backup()
+                .salvage()
+                .filter(salvaged -> salvaged.warning().isEmpty())
+                .ifPresent(salvaged -> source.caller().note(salvaged.notice()));
     }
 
     private void warnExcept(List<String> shown) {
@@ -71,6 +76,7 @@ final class SelectedBackup implements SelectedSnapshot {
         if (chosen.backup().isWithoutQuorum()) {
             all.add("it was saved without a quorum, so other members may have had newer data");
         }
+        chosen.backup().salvage().flatMap(Salvaged::warning).ifPresent(all::add);
         return all;
     }
 

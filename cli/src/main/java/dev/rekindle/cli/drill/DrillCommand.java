@@ -29,7 +29,9 @@ import dev.rekindle.node.NodeHistory;
 import dev.rekindle.node.controlplane.NodePrograms;
 import dev.rekindle.node.controlplane.NodeRoot;
 import dev.rekindle.node.controlplane.StaticPod;
+import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.manifest.ManifestJson;
+import dev.rekindle.repository.manifest.Salvaged;
 import dev.rekindle.repository.select.Selector;
 import dev.rekindle.snapshot.packed.UnpackedStream;
 import dev.rekindle.source.BuildDirectory;
@@ -234,9 +236,12 @@ public final class DrillCommand implements Subcommand {
         }
         Path manifest = file.resolveSibling(file.getFileName() + ".manifest.json");
         Expectations recorded = Expectations.NONE;
+        Optional<Salvaged> salvage = Optional.empty();
         if (Files.exists(manifest, LinkOption.NOFOLLOW_LINKS)) {
             console.note("note: the snapshot must match " + manifest + ", which was found next to it");
-            recorded = TicketSource.expectations(ManifestJson.read(manifest));
+            Manifest found = ManifestJson.read(manifest);
+            recorded = TicketSource.expectations(found);
+            salvage = found.salvage();
         } else if (Source.isEncrypted(file) || (Files.exists(file) && Source.hasManifest(file))) {
             return Optional.empty();
         }
@@ -245,6 +250,8 @@ public final class DrillCommand implements Subcommand {
                 String.valueOf(file.getFileName()),
                 packed ? copy(UnpackedSource.of(new FileSource(file)), dir) : file,
                 recorded);
+        salvage.map(Salvaged::notice).ifPresent(console::note);
+        salvage.flatMap(Salvaged::warning).ifPresent(snapshot::warn);
         try {
             others.increments().requireNone(file);
         } catch (CommandFailedException e) {

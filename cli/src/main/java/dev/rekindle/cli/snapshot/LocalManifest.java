@@ -4,6 +4,8 @@ import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.manifest.ManifestException;
 import dev.rekindle.repository.manifest.ManifestJson;
+import dev.rekindle.repository.manifest.Salvaged;
+import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import dev.rekindle.source.failure.ErrorReports;
@@ -68,6 +70,18 @@ record LocalManifest(Path path, Manifest manifest, boolean found) {
         return named == null
                 ? Optional.empty()
                 : Optional.of(new LocalManifest(named, ManifestJson.read(named), false));
+    }
+
+    /** Returns the label in the manifest next to a snapshot, if that can be read and describes it. */
+    static Optional<Salvaged> salvageOf(Path snapshot, SnapshotReport report) {
+        try {
+            return of(snapshot, null)
+                    .map(LocalManifest::manifest)
+                    .filter(manifest -> manifest.plain().sha256().equals(report.sha256()))
+                    .flatMap(Manifest::salvage);
+        } catch (IOException | CommandFailedException _) {
+            return Optional.empty(); // the caller needs no manifest, so a broken one must not stop it
+        }
     }
 
     /** Names this manifest in a mismatch, if the user did not specify it. Returns other failures unchanged. */

@@ -8,6 +8,7 @@ import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.repository.manifest.ControlPlane;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.manifest.Manifest.SeenMember;
+import dev.rekindle.repository.manifest.Salvaged;
 import dev.rekindle.snapshot.KeyspaceRules;
 import java.io.IOException;
 import java.time.Duration;
@@ -105,6 +106,23 @@ public final class ManifestPrinter {
                 plane.files()
                         .map(files -> files.encoding().isPresent() ? "encrypted" : "plain")
                         .orElse("none"));
+        json.writeEndObject();
+    }
+
+    /** Writes the field {@code salvage} into the current JSON object, if there is a label. */
+    public static void writeSalvage(Optional<Salvaged> salvage, JsonGenerator json) throws IOException {
+        if (salvage.isEmpty()) {
+            return;
+        }
+        json.writeObjectFieldStart("salvage");
+        json.writeStringField("label", salvage.get().label().toString());
+        json.writeNumberField("exactRevision", salvage.get().exactRevision());
+        json.writeBooleanField("complete", salvage.get().complete());
+        json.writeArrayFieldStart("notes");
+        for (String note : salvage.get().notes()) {
+            json.writeString(note);
+        }
+        json.writeEndArray();
         json.writeEndObject();
     }
 

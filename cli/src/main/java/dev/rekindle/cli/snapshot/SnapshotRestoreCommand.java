@@ -6,6 +6,7 @@ import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.repository.manifest.Salvaged;
 import dev.rekindle.repository.select.Selector;
 import dev.rekindle.snapshot.TrailerPolicy;
 import dev.rekindle.source.KeyFiles;
@@ -120,6 +121,7 @@ final class SnapshotRestoreCommand implements Subcommand {
                 isFile ? LocalManifest.of(Path.of(source), manifest) : LocalManifest.named(manifest);
         Expectations expectations =
                 choice.isPresent() ? TicketSource.expectations(choice.get().manifest()) : Expectations.NONE;
+        choice.flatMap(used -> used.manifest().salvage()).map(Salvaged::notice).ifPresent(console::note);
         try {
             flags.restore(console, from, expectations, skipHashCheck ? TrailerPolicy.IGNORED : TrailerPolicy.REQUIRED);
         } catch (CommandFailedException e) {

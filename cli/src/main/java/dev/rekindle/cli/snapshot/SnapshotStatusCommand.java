@@ -9,11 +9,13 @@ import dev.rekindle.cli.terminal.Table;
 import dev.rekindle.cli.terminal.Table.Column;
 import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.common.text.ByteSize;
+import dev.rekindle.repository.manifest.Salvaged;
 import dev.rekindle.snapshot.KeyCounts;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.TrailerPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -41,10 +43,13 @@ final class SnapshotStatusCommand implements Subcommand {
         Scan scan = Pipes.isInput(file)
                 ? LocalSnapshot.scanPipe(file, TrailerPolicy.OPTIONAL, console)
                 : LocalSnapshot.read(file, open -> Scan.of(open, file, TrailerPolicy.OPTIONAL, console));
-        console.result(new Status(scan.report(), scan.keys(), console.detail()));
+        Optional<Salvaged> salvage = LocalManifest.salvageOf(file, scan.report());
+        salvage.map(Salvaged::notice).ifPresent(console::note);
+        console.result(new Status(scan.report(), scan.keys(), salvage, console.detail()));
     }
 
-    private record Status(SnapshotReport report, KeyCounts keys, Detail detail) implements CommandOutput {
+    private record Status(SnapshotReport report, KeyCounts keys, Optional<Salvaged> salvage, Detail detail)
+            implements CommandOutput {
         @Override
         public void writeText(TextOutput out) throws IOException {
             switch (detail) {
@@ -76,6 +81,7 @@ final class SnapshotStatusCommand implements Subcommand {
             json.writeNumberField("totalKey", keys.status());
             json.writeNumberField("totalSize", report.pageBytes());
             json.writeStringField("version", report.storageVersion().orElse(""));
+            ManifestPrinter.writeSalvage(salvage, json);
             if (detail == Detail.FULL) {
                 new ReportJson(json).writeFields(report);
             }

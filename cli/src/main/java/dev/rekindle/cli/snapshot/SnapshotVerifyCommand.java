@@ -9,12 +9,14 @@ import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Table;
 import dev.rekindle.cli.terminal.Table.Column;
 import dev.rekindle.cli.terminal.TextOutput;
+import dev.rekindle.repository.manifest.Salvaged;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.TrailerPolicy;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -91,12 +93,16 @@ final class SnapshotVerifyCommand implements Subcommand {
             }
         }
         boolean bound = sha256 != null || choice.isPresent();
+        Optional<Salvaged> salvage = choice.flatMap(used -> used.manifest().salvage());
+        var warnings = new ArrayList<>(verification.warnings(open));
+        salvage.flatMap(Salvaged::warning).ifPresent(warnings::add);
         return new VerifyOutput(
                 file,
                 scan,
                 verification.steps(),
                 bound ? Binding.MATCHED : Binding.NONE,
-                verification.warnings(open),
+                warnings,
+                salvage,
                 console.detail());
     }
 
@@ -107,7 +113,13 @@ final class SnapshotVerifyCommand implements Subcommand {
     }
 
     private record VerifyOutput(
-            Path file, Scan scan, List<PassedCheck> steps, Binding binding, List<String> warnings, Detail detail)
+            Path file,
+            Scan scan,
+            List<PassedCheck> steps,
+            Binding binding,
+            List<String> warnings,
+            Optional<Salvaged> salvage,
+            Detail detail)
             implements CommandOutput {
         @Override
         public void writeText(TextOutput out) throws IOException {
@@ -127,6 +139,9 @@ final class SnapshotVerifyCommand implements Subcommand {
             };
             out.line("sound: " + file + " is a valid snapshot at revision "
                     + scan.report().revision() + " with " + scan.keys().readable() + " live keys" + which);
+            if (salvage.isPresent() && salvage.get().warning().isEmpty()) {
+                out.line(salvage.get().notice());
+            }
             for (String warning : warnings) {
                 out.line("warning: " + warning);
             }
@@ -149,6 +164,7 @@ final class SnapshotVerifyCommand implements Subcommand {
             json.writeNumberField("revision", scan.report().revision());
             json.writeNumberField("liveKeys", scan.keys().readable());
             ManifestPrinter.writeWarnings(warnings, json);
+            ManifestPrinter.writeSalvage(salvage, json);
             new ReportJson(json).writeFields(scan.report());
             json.writeEndObject();
         }

@@ -308,6 +308,7 @@ final class CopyCommand implements Subcommand {
             json.writeStringField("sha256", result.manifest().object().sha256());
             json.writeStringField("proof", result.proof().name());
             ManifestPrinter.writeControlPlane(result.manifest(), json);
+            ManifestPrinter.writeSalvage(result.manifest().salvage(), json);
         }
     }
 }

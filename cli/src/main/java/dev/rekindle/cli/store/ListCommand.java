@@ -84,7 +84,10 @@ final class ListCommand implements Subcommand {
                                         String.valueOf(content.snapshot().revision()))
                                 .orElse("-"),
                         state(entry),
-                        entry.key() + (entry.verified() ? files(entry) : "  (" + entry.explanation() + ")"));
+                        entry.key()
+                                + (entry.verified() && entry.salvage().isEmpty()
+                                        ? files(entry)
+                                        : "  (" + entry.explanation() + ")"));
             }
             for (String name : catalogue.unnameable()) {
                 table.row("-", "-", "-", "NOT VERIFIED", name + "  (not a valid backup name)");
@@ -126,6 +129,9 @@ final class ListCommand implements Subcommand {
             if (entry.checkFailure().isPresent()) {
                 return "NOT CHECKED";
             }
+            if (entry.restorable() && entry.isInexact()) {
+                return entry.salvage().orElseThrow().label().name();
+            }
             if (entry.isWithoutQuorum()) {
                 return "NO QUORUM";
             }
@@ -149,10 +155,14 @@ final class ListCommand implements Subcommand {
             clauses.add(summary.verified() + (summary.verified() == 1 ? " backup" : " backups") + " in "
                     + catalogue.location());
             int survivors = Math.toIntExact(catalogue.entries().stream()
-                    .filter(entry -> entry.restorable() && entry.isWithoutQuorum())
+                    .filter(entry -> entry.restorable() && entry.isWithoutQuorum() && !entry.isInexact())
+                    .count());
+            int inexact = Math.toIntExact(catalogue.entries().stream()
+                    .filter(entry -> entry.restorable() && entry.isInexact())
                     .count());
             add(clauses, survivors, "saved without a quorum");
-            add(clauses, summary.suspect() - survivors, "not trusted");
+            add(clauses, inexact, "salvaged and not exact");
+            add(clauses, summary.suspect() - survivors - inexact, "not trusted");
             add(clauses, summary.unchecked(), "could not be checked");
             add(clauses, summary.incomplete(), "without a matching manifest");
             add(clauses, summary.manifestsWithoutObject(), "manifests without their object");
@@ -221,6 +231,7 @@ final class ListCommand implements Subcommand {
                 json.writeStringField("sha256", manifest.get().object().sha256());
                 json.writeStringField("clusterId", manifest.get().source().clusterId());
                 ManifestPrinter.writeControlPlane(manifest.get(), json);
+                ManifestPrinter.writeSalvage(entry.salvage(), json);
                 if (entry.filesDefect().isPresent()) {
                     json.writeStringField("filesDefect", entry.filesDefect().get());
                 }

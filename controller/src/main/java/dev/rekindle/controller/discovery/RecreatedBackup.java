@@ -62,6 +62,10 @@ record RecreatedBackup(String destination, ObjectKey key, Manifest manifest, Opt
         if (manifest.controlPlane().isPresent()) {
             return Optional.of("it is a backup of a control plane; restore it with rekindle node restore");
         }
+        if (manifest.salvage().isPresent()) {
+            // An EtcdBackup has no label, so it could become the latest.
+            return Optional.of("it is " + manifest.salvage().get().describe() + "; restore it with source.object");
+        }
         Manifest.Subject subject = manifest.backup();
         if (subject.name().isEmpty()
                 || subject.namespace().isEmpty()

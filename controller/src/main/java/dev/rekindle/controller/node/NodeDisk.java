@@ -43,7 +43,8 @@ record NodeDisk(String node, List<CatalogueEntry> backups, KeepReport report, Ke
     static List<CatalogueEntry> backups(ObjectStore store) throws IOException {
         return new CatalogueReader(store, Optional.empty())
                 .read(ObjectPrefix.ROOT).entries().stream()
-                        .filter(entry -> entry.restorable() && entry.directory().isEmpty())
+                        .filter(entry -> entry.restorable() && !entry.isInexact())
+                        .filter(entry -> entry.directory().isEmpty())
                         .toList();
     }
 

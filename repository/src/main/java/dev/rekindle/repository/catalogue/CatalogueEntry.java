@@ -5,6 +5,7 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.repository.history.Observation;
 import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.manifest.Salvaged;
 import dev.rekindle.repository.manifest.SignatureCheck;
 import dev.rekindle.repository.manifest.SignatureCheck.BadSignature;
 import java.time.Instant;
@@ -87,9 +88,19 @@ public record CatalogueEntry(
         return state instanceof BackupState.Complete && signatureCheck.permits();
     }
 
-    /** Returns whether a restore may select it automatically: it is restorable and was taken with quorum. */
+    /** Returns whether a restore may select it automatically: it is restorable, had quorum and is no inexact salvage. */
     public boolean verified() {
-        return restorable() && !isWithoutQuorum();
+        return restorable() && !isWithoutQuorum() && !isInexact();
+    }
+
+    /** Returns its label, if it was salvaged from a data directory. */
+    public Optional<Salvaged> salvage() {
+        return state.readManifest().flatMap(Manifest::salvage);
+    }
+
+    /** Returns whether its manifest is that of an unconfirmed or partial salvage. */
+    public boolean isInexact() {
+        return state.readManifest().filter(Manifest::isInexact).isPresent();
     }
 
     /** Returns whether it was taken from a cluster without quorum. */
@@ -103,10 +114,13 @@ public record CatalogueEntry(
         return state instanceof BackupState.ManifestUnreadable unreadable ? unreadable.failure() : Optional.empty();
     }
 
-    /** Returns what a trusted manifest shows of its etcd, even if the snapshot is damaged or lost. A member without quorum may lag, so it shows nothing. */
+    /**
+     * Returns what a trusted manifest shows of its etcd, even if the snapshot is damaged or lost. A member without
+     * quorum may lag and an inexact salvage may be wrong, so they show nothing.
+     */
     public Optional<Observation> observation() {
         return state.readManifest()
-                .filter(content -> signatureCheck.permits() && !content.source().isOfSurvivor())
+                .filter(content -> signatureCheck.permits() && !content.source().isOfSurvivor() && !isInexact())
                 .map(content -> new Observation(
                         key().value(),
                         directory(),
@@ -160,6 +174,9 @@ public record CatalogueEntry(
     public String explanation() {
         if (signatureCheck instanceof BadSignature(String reason)) {
             return reason;
+        }
+        if (restorable() && salvage().isPresent()) {
+            return salvage().get().describe();
         }
         if (isWithoutQuorum()) {
             return "complete, but saved without a quorum: other members may have had newer data";

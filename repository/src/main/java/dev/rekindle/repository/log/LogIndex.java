@@ -45,7 +45,7 @@ public final class LogIndex {
 
     private List<RestorableRun> knownParts = List.of();
 
-    /** Of the entries, only verified backups in the log's directory count. */
+    /** Of the entries, only verified backups in the log's directory count. A salvaged snapshot is never a base. */
     public LogIndex(LogLayout layout, Collection<CatalogueEntry> entries) {
         this(layout, entries, new ReadableRuns(layout));
     }
@@ -55,6 +55,7 @@ public final class LogIndex {
         this.layout = layout;
         this.backups = entries.stream()
                 .filter(entry -> entry.verified()
+                        && entry.salvage().isEmpty()
                         && entry.directory().equals(log.directory().value()))
                 .sorted(CatalogueEntry.NEWEST_FIRST.reversed())
                 .toList();

@@ -62,4 +62,9 @@ public record Salvaged(Label label, long exactRevision, boolean complete, List<S
     public Optional<String> warning() {
         return isExact() && complete ? Optional.empty() : Optional.of("it is " + describe());
     }
+
+    /** Returns the line for a terminal: the warning, or else a note. */
+    public String notice() {
+        return (warning().isPresent() ? "warning" : "note") + ": it is " + describe();
+    }
 }

@@ -72,6 +72,9 @@ final class DirectoryPlan {
                     ? guarded(entry, evaluation.deletionReason(entry))
                     : new Verdict.Retained(new Decision.Keep(reasons));
         }
+        if (entry.isInexact()) {
+            return hold(entry.explanation() + "; retention never deletes an unconfirmed or partial salvage");
+        }
         return switch (entry.state()) {
             case BackupState.ManifestWithoutObject _ ->
                 evaluationWithLost.reasons(entry).isEmpty()
@@ -206,7 +209,7 @@ final class DirectoryPlan {
     }
 
     private static boolean isOrWasVerified(CatalogueEntry entry) {
-        return entry.verified() || entry.state() instanceof BackupState.ManifestWithoutObject;
+        return entry.verified() || (entry.state() instanceof BackupState.ManifestWithoutObject && !entry.isInexact());
     }
 
     private static Verdict hold(String reason) {

@@ -25,6 +25,7 @@ import dev.rekindle.controller.restore.source.TicketIssuer.PinnedSnapshot;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.manifest.Salvaged;
 import dev.rekindle.snapshot.AuthUser;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -316,6 +317,7 @@ public final class SnapshotSources {
         if (found.inspected().entry().isWithoutQuorum()) {
             warnings.add("the backup was saved without a quorum, so other members may have had newer data");
         }
+        found.inspected().entry().salvage().flatMap(Salvaged::warning).ifPresent(warnings::add);
         if (found.inspected().entry().rewritten()) {
             warnings.add(
                     "the object was overwritten after its manifest was written; it is rejected if it does not match the manifest");
