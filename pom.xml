@@ -30,6 +30,7 @@
     <module>drill-checks</module>
     <module>backup</module>
     <module>source</module>
+    <module>salvage</module>
     <module>node</module>
     <module>drill</module>
     <module>recovery</module>
@@ -237,6 +238,11 @@
       <dependency>
         <groupId>dev.rekindle</groupId>
         <artifactId>rekindle-source</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rekindle</groupId>
+        <artifactId>rekindle-salvage</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>dev.rekindle</groupId>
-      <artifactId>rekindle-source</artifactId>
+      <artifactId>rekindle-salvage</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>

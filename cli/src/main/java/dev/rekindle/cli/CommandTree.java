@@ -20,6 +20,8 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
+import dev.rekindle.cli.salvage.DiagnoseCommand;
+import dev.rekindle.cli.salvage.SalvageCommand;
 
 /** Registers all commands of {@code rekindle}. */
 final class CommandTree {
@@ -51,6 +53,8 @@ final class CommandTree {
     private static List<Object> topLevel() {
         var commands = new ArrayList<>(StoreCommands.all());
         commands.addAll(List.of(
+                new DiagnoseCommand(),
+                new SalvageCommand(),
                 new RecoverCommand(),
                 new KeepCommand(),
                 new NodeCommand(),

@@ -118,7 +118,7 @@ public final class Place {
     }
 
     /** Quotes something in this place for a shell, with the parameters that were typed. Credentials become placeholders. */
-    String argument(String found) {
+    public String argument(String found) {
         String query = isUrl(typed) && typed.contains("?")
                 ? typed.substring(typed.indexOf('?')).strip()
                 : "";

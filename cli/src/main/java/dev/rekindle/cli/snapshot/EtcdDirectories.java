@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
+import dev.rekindle.salvage.wal.Wal;
 
 /**
  * etcd's directories below a given one, nearest first. The search follows symbolic links and skips what it may not read.
@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param walDirs directories with a WAL that are not part of a member
  * @param renamedMembers members under another name, such as {@code member.old}
  */
-record EtcdDirectories(List<Path> dataDirs, List<Path> walDirs, List<Path> renamedMembers) {
+public record EtcdDirectories(List<Path> dataDirs, List<Path> walDirs, List<Path> renamedMembers) {
     /** RKE2 has its data directory at {@code rancher/rke2/server/db/etcd} below {@code /var/lib}. */
     private static final int MAX_DEPTH = 5;
 
@@ -26,9 +26,8 @@ record EtcdDirectories(List<Path> dataDirs, List<Path> walDirs, List<Path> renam
     private static final int MAX_ENTRIES = 20_000;
 
     private static final Set<String> SKIPPED = Set.of("member", "lost+found");
-    private static final Pattern SEGMENT = Pattern.compile("[0-9a-f]{16}-[0-9a-f]{16}\\.wal");
 
-    static EtcdDirectories below(Path top) {
+    public static EtcdDirectories below(Path top) {
         var found = new EtcdDirectories(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         var waiting = new ArrayDeque<>(List.of(top));
         int entries = 0;
@@ -75,7 +74,7 @@ record EtcdDirectories(List<Path> dataDirs, List<Path> walDirs, List<Path> renam
     /** Lists the WAL's segments, oldest first. Other programs have {@code .wal} files too, under other names. */
     static List<Path> segments(Path directory) {
         return names(directory).stream()
-                .filter(SEGMENT.asMatchPredicate())
+                .filter(Wal::isSegment)
                 .map(directory::resolve)
                 .toList();
     }

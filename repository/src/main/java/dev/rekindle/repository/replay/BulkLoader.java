@@ -13,11 +13,15 @@ import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import dev.rekindle.bbolt.BboltFile;
+import dev.rekindle.bbolt.Page;
 
 /** Writes a new bbolt file from sorted entries, one bucket after the other. It holds one page for each level of a tree. */
-final class BulkLoader {
+public final class BulkLoader {
     /** A leaf overflows into further pages until at most this part of it is unused, because etcd's quota counts the file. */
     private static final int MAX_UNUSED_PART = 16;
+
+    private static final int LAST_TRANSACTION = 2;
 
     private final FileChannel file;
     private final int pageSize;
@@ -28,14 +32,14 @@ final class BulkLoader {
     private long leafBytes = PageLayout.PAGE_HEADER;
     private long nextPage = 2;
 
-    BulkLoader(FileChannel file, int pageSize) throws IOException {
+    public BulkLoader(FileChannel file, int pageSize) throws IOException {
         this.file = file.position(nextPage * pageSize);
         this.pageSize = pageSize;
         this.fanout = (pageSize - PageLayout.PAGE_HEADER) / (PageLayout.BRANCH_ELEMENT + Revision.TOMBSTONE_LENGTH) - 1;
     }
 
     /** Adds the next entry of the current bucket. */
-    void add(MemorySegment key, MemorySegment value) throws IOException {
+    public void add(MemorySegment key, MemorySegment value) throws IOException {
         // A slice would keep its whole segment in memory until the leaf is full.
         var entry = new LeafEntry(copy(key), copy(value), LeafEntry.Kind.VALUE);
         long size = PageLayout.LEAF_ELEMENT + entry.size();
@@ -48,7 +52,7 @@ final class BulkLoader {
     }
 
     /** Ends the current bucket, and returns its value for the root bucket. */
-    MemorySegment endBucket(long sequence) throws IOException {
+    public MemorySegment endBucket(long sequence) throws IOException {
         if (leaf.isEmpty()) {
             return PageEncoder.inlineBucket(sequence, leaf);
         }
@@ -62,11 +66,11 @@ final class BulkLoader {
     }
 
     /** Writes the root bucket, and the metas as etcd streams them: the second is one transaction older. */
-    void finish(Collection<LeafEntry> buckets) throws IOException {
+    public void finish(Collection<LeafEntry> buckets) throws IOException {
         long root = append(PageEncoder.leaf(nextPage, pageSize, buckets));
         flush();
         file.position(0);
-        for (int transaction = 2; transaction > 0; transaction--) {
+        for (int transaction = LAST_TRANSACTION; transaction > 0; transaction--) {
             buffer.put(PageEncoder.meta(new Meta(pageSize, root, 0, PageLayout.NO_FREELIST, nextPage, transaction))
                     .asByteBuffer());
         }
@@ -110,6 +114,14 @@ final class BulkLoader {
     private void flush() throws IOException {
         write(file, buffer.flip());
         buffer.clear();
+    }
+
+    /**
+     * Returns whether this class wrote a file. A defragmented db can be in its second transaction too, but then its page 2 is still
+     * the first freelist.
+     */
+    public static boolean wrote(BboltFile file) throws IOException {
+        return file.meta().transaction() == LAST_TRANSACTION && file.page(2).type() == Page.Type.LEAF;
     }
 
     /** Writes all remaining bytes. */

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 
 /** The changes after a base, which can be read more than once. */
-interface ChangeSource {
+public interface ChangeSource {
     /**
      * The content of one stored file. The first batches may repeat revisions of the base.
      *

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import com.google.protobuf.ByteString;
 
 /**
  * The second pass: writes the selected rows, their leases, both compaction marks and the base's other buckets, without alarms. Base and changes
@@ -32,6 +33,7 @@ final class CompactedDatabase {
     private final BaseSnapshot base;
     private final HistoryCheck.Selection selection;
     private final BulkLoader loader;
+    private final Map<MemorySegment, Map<ByteString, ByteString>> replaced = new TreeMap<>(PageLayout::compareKeys);
     private final Map<MemorySegment, LeafEntry> buckets = new TreeMap<>(PageLayout::compareKeys);
 
     /** The time to live of each lease that a live change uses; 0 if unknown. */
@@ -39,7 +41,8 @@ final class CompactedDatabase {
 
     private int number;
 
-    CompactedDatabase(BaseSnapshot base, HistoryCheck.Selection selection, FileChannel file) throws IOException {
+    CompactedDatabase(BaseSnapshot base, HistoryCheck.Selection selection, Map<String, Map<ByteString, ByteString>> replaced, FileChannel file) throws IOException {
+        replaced.forEach((name, entries) -> this.replaced.put(LeafEntry.name(name), entries));
         this.base = base;
         this.selection = selection;
         this.loader = new BulkLoader(file, base.file().meta().pageSize());
@@ -54,7 +57,7 @@ final class CompactedDatabase {
             source.read(this::visit);
         }
         endBucket(LeafEntry.name("key"), base.rows().sequence());
-        long estimated = writeLeases();
+        long estimated = replaced.containsKey(LeafEntry.name("lease")) ? 0 : writeLeases();
         if (selection.compaction() > 0) {
             byte[] mark = new Revision(selection.compaction(), 0).encode();
             copy(
@@ -129,12 +132,16 @@ final class CompactedDatabase {
         return estimated;
     }
 
-    /** Copies a bucket of the base, with these entries added or replaced. */
+    /** Copies a bucket of the base or its replacement, with these entries added or replaced. */
     private void copy(MemorySegment name, List<LeafEntry> changed) throws IOException {
         var pending = new TreeMap<MemorySegment, MemorySegment>(PageLayout::compareKeys);
         changed.forEach(entry -> pending.put(entry.key(), entry.value()));
         Optional<Bucket> bucket = bucket(name);
-        if (bucket.isPresent()) {
+        Map<ByteString, ByteString> whole = replaced.get(name);
+        if (whole != null) {
+            whole.forEach((key, value) -> pending.putIfAbsent(
+                    MemorySegment.ofArray(key.toByteArray()), MemorySegment.ofArray(value.toByteArray())));
+        } else if (bucket.isPresent()) {
             for (Cursor cursor = bucket.get().cursor(); cursor.next(); ) {
                 if (cursor.isBucket()) {
                     throw new LogException(

@@ -50,14 +50,12 @@ final class HistoryCheck {
     private long bytesBeyond;
     private Instant readUntil = Instant.MAX;
 
-    HistoryCheck(BaseSnapshot base, RowIndex rows, long target) {
+    HistoryCheck(BaseSnapshot base, RowIndex rows, SnapshotBuilder.Target target) {
         this.base = base;
         this.rows = rows;
-        this.target = target;
-        // etcd itself held these rows at the target, so they fit its quota; with more history they might not.
-        // The target stays uncompacted, because etcd 3.4 hashes no compacted revision.
-        this.compaction = Math.max(base.compaction(), target - 1);
-        this.checkpoints = new Checkpoints(base, target);
+        this.target = target.revision();
+        this.compaction = Math.max(base.compaction(), target.compaction());
+        this.checkpoints = new Checkpoints(base, target.revision());
         this.last = base.revision();
     }
 

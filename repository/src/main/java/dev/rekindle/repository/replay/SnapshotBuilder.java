@@ -43,9 +43,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import com.google.protobuf.ByteString;
 
 /**
- * Builds the snapshot of a point in time, compacted at the revision before it. The output must not exist. It has mode 0600, and
+ * Builds a snapshot from a base and later changes. The output must not exist. It has mode 0600, and
  * appears only once it is verified. Memory grows with the live keys, and by a few bits with each change.
  */
 public final class SnapshotBuilder {
@@ -58,7 +59,26 @@ public final class SnapshotBuilder {
 
     private SnapshotBuilder() {}
 
-    /** Downloads the base and applies the log. Leaves nothing in the scratch directory. */
+    /**
+     * What to build.
+     *
+     * @param compaction 0 for none; that of the base counts if it is later
+     * @param buckets replace those of the base, by name
+     */
+    public record Target(long revision, long compaction, Map<String, Map<ByteString, ByteString>> buckets) {
+        /** etcd itself held these rows at the revision, so they fit its quota. The revision stays, because etcd 3.4 hashes no compacted one. */
+        static Target withoutHistory(long revision) {
+            return new Target(revision, revision - 1, Map.of());
+        }
+    }
+
+    /** Applies changes to a verified base, and closes that. */
+    public static ReplayResult build(SnapshotFile base, ChangeSource changes, Target target, Path output)
+            throws IOException {
+        return replay(BaseSnapshot.of(base), changes, target, List.of(), target.revision(), directoryOf(output), output);
+    }
+
+    /** Downloads the base, applies the log and compacts at the revision before the last. Leaves nothing in the scratch directory. */
     public static ReplayResult build(ChangeLog log, ReplayPlan plan, Path scratchDirectory, Path output)
             throws IOException {
         var backupHashes = new ArrayList<>(plan.laterBackups());
@@ -76,7 +96,7 @@ public final class SnapshotBuilder {
                 return replay(
                         BaseSnapshot.of(file),
                         visitor -> read(log, plan, visitor),
-                        plan.revision(),
+ Target.withoutHistory(plan.revision()),
                         backupHashes,
                         plan.highestRevision(),
                         scratchDirectory,
@@ -119,7 +139,7 @@ public final class SnapshotBuilder {
             return replay(
                     BaseSnapshot.of(file),
                     increments.upTo(target),
-                    target,
+ Target.withoutHistory(target),
                     List.of(),
                     increments.lastRevision(),
                     directoryOf(output),
@@ -191,7 +211,7 @@ public final class SnapshotBuilder {
     private static ReplayResult replay(
             BaseSnapshot base,
             ChangeSource source,
-            long target,
+ Target target,
             List<HashKv> backupHashes,
             long highestRevision,
             Path scratch,
@@ -201,11 +221,11 @@ public final class SnapshotBuilder {
         try (var rows = new RowIndex(scratch);
                 FileChannel file = FileChannel.open(partial, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             HistoryCheck.Selection selection = new HistoryCheck(base, rows, target).run(source, backupHashes);
-            long estimatedLeases = new CompactedDatabase(base, selection, file).write(source);
+            long estimatedLeases = new CompactedDatabase(base, selection, target.buckets(), file).write(source);
             base.file().close();
             SnapshotReport report = seal(file);
             // Ties the file to the rows that were checked, although the changes were read again.
-            if (report.bootRevision() != target
+            if (report.bootRevision() != target.revision()
                     || !rows.matches(
                             report.hashKv().orElseThrow(),
                             selection.live().isEmpty() ? rows.liveAt(selection.compaction()) : selection.live())) {
@@ -218,8 +238,8 @@ public final class SnapshotBuilder {
             LocalFiles.syncDirectory(directoryOf(output));
             return new ReplayResult(
                     base.revision(),
-                    target,
-                    highestRevision,
+ target.revision(),
+ highestRevision,
                     selection.changes(),
                     selection.verifiedRevision(),
                     estimatedLeases,

@@ -164,7 +164,7 @@ public final class ErrorReports {
     }
 
     /** Converts {@code NO_LEADER} to {@code NoLeader}. */
-    private static String camelCase(Enum<?> kind) {
+    public static String camelCase(Enum<?> kind) {
         return Arrays.stream(kind.name().split("_"))
                 .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining());

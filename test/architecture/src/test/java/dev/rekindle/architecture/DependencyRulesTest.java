@@ -73,10 +73,11 @@ class DependencyRulesTest {
             backup      common bbolt snapshot objectstore etcd repository drill.check
             controller  common bbolt snapshot objectstore etcd repository drill.check backup api timetable
             source      common bbolt snapshot objectstore etcd repository localize
-            node        common bbolt snapshot objectstore etcd repository localize source backup
+            salvage     common bbolt snapshot objectstore repository localize source
+            node        common bbolt snapshot objectstore etcd repository localize source salvage backup
             drill       common bbolt snapshot objectstore etcd repository drill.check localize source backup node
             recovery    common bbolt snapshot objectstore etcd repository localize source node
-            cli         common bbolt snapshot objectstore etcd repository drill.check localize source backup node drill recovery timetable
+            cli         common bbolt snapshot objectstore etcd repository drill.check localize source salvage backup node drill recovery timetable
             kubectl     common api snapshot source node recovery
             console     common api kubectl timetable
             """;
