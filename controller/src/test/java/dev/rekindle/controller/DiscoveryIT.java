@@ -16,7 +16,9 @@ import dev.rekindle.api.backup.Verification.Result;
 import dev.rekindle.api.destination.DiscoveryReport;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.manifest.ManifestException;
 import dev.rekindle.repository.manifest.ManifestJson;
+import dev.rekindle.repository.manifest.Salvaged;
 import dev.rekindle.repository.manifest.SigningKeys;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Core;
@@ -375,6 +377,21 @@ class DiscoveryIT {
         }
         assertThat(names()).containsExactly("a");
         assertThat(stored(site.get("a")).destination()).isEqualTo(second);
+    }
+
+    @Test
+    void createsNoBackupForASalvage(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) throws ManifestException {
+        String destination = site.destination(bucket);
+        String key = "production/" + stored(lost("saved", destination)).manifestKey();
+        byte[] manifest = ManifestJson.write(
+                ManifestJson.read(bucket.server().requests().get(bucket.name(), key), key)
+                        .withSalvage(new Salvaged(Salvaged.Label.PARTIAL, 0, true, List.of())));
+        bucket.server().requests().put(bucket.name(), key, manifest);
+
+        assertThat(discovered(destination, 100).notes())
+                .singleElement()
+                .satisfies(note -> assertThat(note.message()).contains("salvaged, partial", "source.object"));
+        assertThat(names()).isEmpty();
     }
 
     @Test

@@ -16,6 +16,8 @@ import dev.rekindle.repository.catalogue.Catalogue;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.catalogue.CatalogueReader;
 import dev.rekindle.repository.catalogue.SuspectMark;
+import dev.rekindle.repository.manifest.ManifestJson;
+import dev.rekindle.repository.manifest.Salvaged;
 import dev.rekindle.repository.retention.Candidates;
 import dev.rekindle.repository.retention.Decision;
 import dev.rekindle.repository.retention.DeletionConfirmation;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LogIndexTest {
@@ -50,6 +53,20 @@ class LogIndexTest {
     @BeforeEach
     void open() throws IOException {
         written = new WrittenLog(directory.resolve("log"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void neverBuildsOnSalvagedSnapshot(Salvaged.Label label) throws IOException {
+        written.timeline(0, 100, 10);
+        ObjectKey first = written.backup(0, 100);
+        Path manifest =
+                written.store.path(BackupKeys.ofObject(written.backup(300, 130)).manifest());
+        Files.write(
+                manifest,
+                ManifestJson.write(ManifestJson.read(manifest).withSalvage(new Salvaged(label, 130, true, List.of()))));
+
+        assertThat(written.resolve(400).backup().key()).isEqualTo(first);
     }
 
     @Test

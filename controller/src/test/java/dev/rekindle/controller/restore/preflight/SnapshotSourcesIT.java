@@ -16,6 +16,7 @@ import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.repository.manifest.ControlPlane;
 import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.manifest.Salvaged;
 import dev.rekindle.repository.manifest.SigningKeys;
 import dev.rekindle.testing.Core;
 import dev.rekindle.testing.EtcdVersion;
@@ -116,6 +117,19 @@ class SnapshotSourcesIT {
                         .object()
                         .key())
                 .isEqualTo(stored.key());
+    }
+
+    @Test
+    void takesInexactSalvageOnlyByItsKeyAndWarns() throws ProblemException {
+        var partial = new Salvaged(Salvaged.Label.PARTIAL, 0, true, List.of());
+        StoredObjectReport stored = fixture.storeSnapshot("etcd", "saved", SNAPSHOT, one -> one.withSalvage(partial));
+
+        assertThat(refusalOf("latest", "{latest: {cluster: etcd, destination: {name: " + fixture.namespace() + "}}}"))
+                .isEqualTo(Reason.BACKUP_NOT_FOUND);
+        assertThat(fixture.sources()
+                        .choose(object("named", stored.key(), ""), Optional.empty())
+                        .warnings())
+                .anyMatch(warning -> warning.contains("salvaged, partial"));
     }
 
     @Test
