@@ -3,6 +3,7 @@ package dev.rekindle.backup;
 import dev.rekindle.etcd.EtcdKv;
 import dev.rekindle.repository.manifest.ControlPlane;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** The node of a Kubernetes control plane, whose files belong to the backup of its etcd. */
@@ -12,6 +13,11 @@ public interface ControlPlaneSource {
 
     /** Returns whether the store is on the node itself. The files go to any other store only encrypted. */
     boolean isStoreOnNode();
+
+    /** Returns where etcd keeps its WAL, if that is known. */
+    default Optional<Path> walDirectory() throws IOException {
+        return Optional.empty();
+    }
 
     /**
      * Describes the control plane, without its files.

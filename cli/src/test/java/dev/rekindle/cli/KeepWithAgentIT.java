@@ -104,6 +104,35 @@ class KeepWithAgentIT {
         }
     }
 
+    @Test
+    void reportsWalGapOnceAndOnlyWithoutARecorder(@TempDir Path directory) throws IOException {
+        try (EtcdHosts hosts = EtcdHosts.start(directory, 1)) {
+            EtcdHosts.Host host = hosts.host(1);
+            var files = new AgentFiles(Files.createDirectories(host.path("/var/lib/rekindle")));
+            Path first = host.path("/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal");
+            Path later = first.resolveSibling("0000000000000005-0000000000100000.wal");
+            try (RunningCommand keep = host.start("keep", "--control-plane", "--with-agent", "--min-free", "1MiB")) {
+                assertThat(await(files, keep, _ -> keep.output().contains("the next backup starts"))
+                                .walGap())
+                        .isEmpty();
+
+                // Only names count, so this stands in for 320 MB of writes.
+                Files.move(first, later);
+                await(files, keep, report -> report.walGap().isPresent());
+                await(files, keep, _ -> keep.output().contains("--max-wals"));
+                Files.move(later, first);
+                await(files, keep, report -> report.walGap().isEmpty());
+                assertThat(keep.output()).containsOnlyOnce("warning: etcd's WAL no longer reaches the newest backup");
+
+                Files.move(first, later);
+                await(files, keep, report -> report.walGap().isPresent());
+                Optional<Duration> day = Optional.of(Duration.ofDays(1));
+                files.write(new KeepPlan(plan(false, "none").schedule(), List.of(), day, day, Optional.empty()));
+                await(files, keep, report -> report.walGap().isEmpty());
+            }
+        }
+    }
+
     private static KeepPlan plan(boolean suspended, String request) {
         return new KeepPlan(
                 Optional.of(new KeepPlan.Schedule(

@@ -53,10 +53,47 @@ public record NodeStanding(
 
         @JsonPropertyDescription("State of the node's continuous backup, without its activity.") @Nullable ContinuousReport continuous,
 
-        @JsonPropertyDescription("Results of the node's drills.") @Nullable NodeDrills drills) {
+        @JsonPropertyDescription("Results of the node's drills.") @Nullable NodeDrills drills,
+
+        @JsonPropertyDescription(
+                "Present while the node records no changes and etcd's WAL does not reach its newest backup. Example: etcd's WAL no longer reaches the newest backup.")
+        @Sentence
+        @Nullable String walGap) {
 
     public NodeStanding {
         copies = Absent.list(copies);
+    }
+
+    /** Creates a state without {@code walGap}. */
+    public NodeStanding(
+            String name,
+            @Nullable Instant reportTime,
+            @Nullable Instant nextScheduleTime,
+            @Nullable ScheduledRun lastSuccess,
+            @Nullable ScheduledRun lastFailure,
+            @Nullable Integer completed,
+            @Nullable Long failures,
+            @Nullable Long missedRuns,
+            @Nullable Long freeBytes,
+            List<CopyStanding> copies,
+            @Nullable String problem,
+            @Nullable ContinuousReport continuous,
+            @Nullable NodeDrills drills) {
+        this(
+                name,
+                reportTime,
+                nextScheduleTime,
+                lastSuccess,
+                lastFailure,
+                completed,
+                failures,
+                missedRuns,
+                freeBytes,
+                copies,
+                problem,
+                continuous,
+                drills,
+                null);
     }
 
     /** Creates a state without {@code drills}. */

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param failedRuns the last failure of each recent scheduled run, newest first
  * @param answers to the plan's requests, by UID
  * @param continuous the state of the change log at {@code continuousTime}
+ * @param walGap present while no changes are recorded and etcd's WAL does not reach the newest backup
  */
 @RecordBuilder
 public record KeepReport(
@@ -25,10 +26,19 @@ public record KeepReport(
         List<FailedRun> failedRuns,
         Map<String, Answer> answers,
         Optional<LogStatus> continuous,
-        Optional<Instant> continuousTime)
+        Optional<Instant> continuousTime,
+        Optional<String> walGap)
         implements KeepReportBuilder.With {
     public static final KeepReport NONE = new KeepReport(
-            Optional.empty(), Optional.empty(), 0, 0, List.of(), Map.of(), Optional.empty(), Optional.empty());
+            Optional.empty(),
+            Optional.empty(),
+            0,
+            0,
+            List.of(),
+            Map.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
 
     /**
      * A failed attempt.

@@ -28,7 +28,9 @@ final class AgentLink {
     AgentLink(Optional<AgentFiles> files, Console console) throws IOException {
         this.files = files;
         this.console = console;
-        this.report = files.isPresent() ? files.get().report().withRunningUntil(Optional.empty()) : KeepReport.NONE;
+        this.report = files.isPresent()
+                ? files.get().report().withRunningUntil(Optional.empty()).withWalGap(Optional.empty())
+                : KeepReport.NONE;
     }
 
     /** Reads the plan, and returns whether it has changed. */
@@ -66,6 +68,10 @@ final class AgentLink {
 
     synchronized void running(Optional<Instant> deadline) {
         write(report.withRunningUntil(deadline));
+    }
+
+    synchronized void walGap(Optional<String> gap) {
+        write(report.withWalGap(gap));
     }
 
     synchronized void missed(long runs) {

@@ -16,6 +16,7 @@ import dev.rekindle.source.failure.ErrorReport;
 import dev.rekindle.source.failure.ErrorReports;
 import dev.rekindle.timetable.Timetable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -42,6 +43,8 @@ final class BackupLoop {
     private final KeepRun backup;
     private final KeepRecorder recorder;
     private int reportedUntrusted;
+    private Optional<WalReach> wal = Optional.empty();
+    private Optional<String> reportedWalGap = Optional.empty();
 
     /** The options have worked, so a later usage error comes from a file that is being replaced. */
     private boolean hasValidOptions;
@@ -158,9 +161,13 @@ final class BackupLoop {
             return sleepUntil(Instant.MAX);
         }
         Optional<CatalogueEntry> newest = newest();
+        KeepSource.SourceState etcd = task.source().inspect();
+        wal = newest.flatMap(entry -> entry.state().readManifest())
+                .flatMap(manifest -> walDirectory().flatMap(path -> WalReach.of(path, manifest, etcd.clusterId())));
+        checkWal();
         var schedule = new StaggeredSchedule(
                 planned.map(plan -> Timetable.of(plan.cron(), plan.zone())).orElse(task.timetable()),
-                task.source().inspect().slot());
+                etcd.slot());
         Instant now = clock.instant();
         // Without any backup, one has been due since startup. Failures do not move that time.
         Instant due = newest.map(entry -> schedule.due(entry.time())).orElse(startedAt.isAfter(now) ? now : startedAt);
@@ -220,6 +227,26 @@ final class BackupLoop {
         reportedUntrusted = untrusted.size();
     }
 
+    private Optional<Path> walDirectory() {
+        try {
+            return task.isControlPlane() ? task.job().node().orElseThrow().walDirectory() : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty(); // the next backup reads the same settings, and reports a lasting fault
+        }
+    }
+
+    /** Reports each gap once. With a recorder, the change log has the writes since the backup. */
+    private void checkWal() throws IOException {
+        Optional<String> gap = wal.filter(_ -> !recorder.isRunning()).flatMap(WalReach::gap);
+        if (!gap.equals(reportedWalGap)) {
+            reportedWalGap = gap;
+            agent.walGap(gap);
+            if (gap.isPresent()) {
+                log.walGap(gap.get());
+            }
+        }
+    }
+
     private void writeMetrics(Instant due, Optional<CatalogueEntry> newest) throws IOException {
         if (task.metrics().isPresent()) {
             try {
@@ -235,12 +262,13 @@ final class BackupLoop {
     /**
      * Sleeps until the given time. Returns false if the clock moved backwards or the agent or the recorder asks for something else.
      */
-    private boolean sleepUntil(Instant time) throws InterruptedException {
+    private boolean sleepUntil(Instant time) throws IOException, InterruptedException {
         Instant now = clock.instant();
         while (now.isBefore(time)) {
             if (agent.refresh() || recorder.isDue()) {
                 return false;
             }
+            checkWal();
             Duration left = Duration.between(now, time);
             Thread.sleep(left.compareTo(MAX_SLEEP) < 0 ? left : MAX_SLEEP);
             Instant before = now;

@@ -113,6 +113,11 @@ final class KeepLog {
         log("ChangesNotStored", "continuous backup: " + message, json -> json.writeStringField("note", message));
     }
 
+    void walGap(String cause) throws IOException {
+        String message = cause + "; back up more often, pass --continuous, or raise etcd's --max-wals";
+        log("WalGap", "warning: " + message, json -> json.writeStringField("note", message));
+    }
+
     void baseNeeded(String why) throws IOException {
         log(
                 "BaseNeeded",

@@ -24,7 +24,7 @@ record KeepSource(List<Endpoint> endpoints, ConnectionOptions connection) {
      * @param slot the member's slot; with several endpoints, backups are not staggered
      * @param databaseSize in bytes, an upper bound for the snapshot size
      */
-    record SourceState(MemberSlot slot, long databaseSize) {}
+    record SourceState(MemberSlot slot, long databaseSize, long clusterId) {}
 
     /** Queries the first member that responds. If none does, throws the last error. */
     SourceState inspect() throws EtcdException {
@@ -50,7 +50,7 @@ record KeepSource(List<Endpoint> endpoints, ConnectionOptions connection) {
                             etcd.maintenance().members().members().stream()
                                     .map(EtcdMember::id)
                                     .toList());
-            return new SourceState(turn, status.databaseSize());
+            return new SourceState(turn, status.databaseSize(), status.clusterId());
         }
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @Core
 class SnapshotLockIT {
     /** The size makes the lease outlast any test. */
-    private static final KeepSource.SourceState STATE = new KeepSource.SourceState(new MemberSlot(0, 3), 8L << 30);
+    private static final KeepSource.SourceState STATE = new KeepSource.SourceState(new MemberSlot(0, 3), 8L << 30, 1);
 
     @Test
     void letsOneNodeReadAtATime(@EtcdBinary EtcdProcess etcd) throws Exception {

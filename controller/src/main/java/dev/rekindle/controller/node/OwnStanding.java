@@ -59,6 +59,7 @@ record OwnStanding(
                 .failures(report.failures())
                 .drills(NodeDrillReports.of(disk.drills()).orElse(null))
                 .missedRuns(report.missedRuns())
+                .walGap(report.walGap().orElse(null))
                 .copies(copies.stream()
                         .map(state -> state.standing(disk.backups(), before.copies()))
                         .toList())

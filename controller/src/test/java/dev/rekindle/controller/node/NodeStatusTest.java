@@ -95,6 +95,27 @@ class NodeStatusTest {
                 .containsExactly(false, 90L);
     }
 
+    @Test
+    void showsWalGapAtOnceAndNotAsAProblem() {
+        EtcdBackupScheduleSpec spec = Serialization.unmarshal(
+                        "{\"spec\": {\"schedule\": \"@hourly\"}}", EtcdBackupSchedule.class)
+                .getSpec();
+        NodeStanding first = reporting(KeepReport.NONE)
+                .after(NodeStandingBuilder.builder().name("m1").build(), spec);
+
+        NodeStanding gap =
+                reporting(KeepReport.NONE.withWalGap(Optional.of("a gap"))).after(first, spec);
+
+        assertThat(gap.walGap()).isEqualTo("a gap");
+        assertThat(gap.problem()).isNull();
+        assertThat(reporting(KeepReport.NONE).after(gap, spec).walGap()).isNull();
+    }
+
+    private static OwnStanding reporting(KeepReport report) {
+        var disk = new NodeDisk("m1", List.of(), report, KeptDrills.NONE, 0);
+        return new OwnStanding(disk, List.of(), disk::nameOf, Optional.empty(), START, START);
+    }
+
     private static OwnStanding recording(int reportedSecond, int second) {
         Optional<Instant> time = Optional.of(START.plusSeconds(reportedSecond));
         var status = new LogStatus(true, Optional.empty(), time, RestoreWindow.EMPTY, OptionalLong.empty(), List.of());

@@ -118,6 +118,12 @@ final class ControlPlaneFacts {
                                 "node " + node.text("/name") + ": its newest backup has no copy in "
                                         + copy.text("/destination") + ": " + copy.text("/missing"),
                                 "kubectl describe etcdbackupdestinations.rekindle.dev " + copy.text("/destination")))));
+        each("/status/nodes")
+                .filter(node -> node.has("/walGap"))
+                .forEach(node -> advice.add(new Trouble(
+                        "node " + node.text("/name") + ": " + node.text("/walGap")
+                                + "; back up more often, schedule with --continuous, or raise etcd's --max-wals",
+                        SCHEDULE + " --continuous")));
         List<Copy> copies = status().copies();
         if (schedule.isEmpty() && mayReadSchedule) {
             advice.add(new Trouble(

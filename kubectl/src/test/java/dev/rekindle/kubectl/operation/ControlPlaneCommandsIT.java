@@ -70,7 +70,7 @@ class ControlPlaneCommandsIT {
         nodes.backup("m2", 2, completed(5) + "node: {name: m2, files: [{path: /a.db, size: 1}]}");
         nodes.report(
                 "Scheduled",
-                nodes.standing("m1", 2, 0, "copies: [{destination: far, missing: refused}]"),
+                nodes.standing("m1", 2, 0, "copies: [{destination: far, missing: refused}], walGap: the WAL is short"),
                 nodes.standing("m2", 2, 0, "problem: the disk is full"),
                 nodes.standing("m3", 1, 6, ""));
         assertThat(status())
@@ -78,6 +78,7 @@ class ControlPlaneCommandsIT {
                 .contains(
                         "m1: its newest backup has no copy in far: refused",
                         "m1: a certificate in its newest backup expires",
+                        "m1: the WAL is short; back up more often",
                         "m2: the disk is full",
                         "m2: its newest backup lacks",
                         "m3: it has not reported since",

@@ -11,6 +11,7 @@ import dev.rekindle.repository.manifest.ControlPlane;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,6 +60,13 @@ public record ControlPlaneNode(NodeRoot root, Distribution distribution, List<St
     /** Reads the node's settings as they are now. */
     public Profile profile() throws IOException {
         return distribution.profile(root);
+    }
+
+    @Override
+    public Optional<Path> walDirectory() throws IOException {
+        return LocalEtcd.find(root)
+                .flatMap(etcd -> etcd.path("wal-dir").or(() -> etcd.path("data-dir").map(data -> data + "/member/wal")))
+                .map(root::resolve);
     }
 
     @Override
