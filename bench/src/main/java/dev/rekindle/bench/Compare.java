@@ -161,6 +161,7 @@ public final class Compare implements Callable<Integer> {
             case REAL_LARGE -> new RealDataBenchmark(runner, programs, workspace).run(rounds, 16_000);
             case REPLAY -> new ReplayBenchmark(runner, programs, workspace, snapshot).run(changes);
             case RECORDER -> new RecorderBenchmark(runner, programs, workspace, seconds).run(rounds);
+            case SALVAGE -> new SalvageBenchmark(runner, programs, workspace).run(rounds);
             case LARGE_VERIFY -> new VerifyBenchmark(runner, programs, large).run(1);
             case LARGE_RESTORE ->
                 new RestoreBenchmark(runner, programs, workspace, backups, large)

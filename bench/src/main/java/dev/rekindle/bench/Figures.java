@@ -163,6 +163,13 @@ final class Figures {
                     .withGoal("build-tenfold", 11),
             Figure.max("… peak memory", Part.REPLAY, "%.0f MiB", Metric.PEAK_MIB, Step.BUILD_TENFOLD));
 
+    static final List<Figure> SALVAGE = List.of(
+            Figure.max("salvaging a backup and 320 MB of WAL", Part.SALVAGE, "%.1f s", Metric.SECONDS, Step.SALVAGE),
+            Figure.timeRatio("… / restoring the backup alone", Part.SALVAGE, Step.SALVAGE, Step.RESTORE_FILE)
+                    .withGoal("salvage-time", 3),
+            Figure.max("… peak memory", Part.SALVAGE, "%.0f MiB", Metric.PEAK_MIB, Step.SALVAGE)
+                    .withGoal("salvage-memory", 512));
+
     private Figures() {}
 
     private static Series perChange(Results results, Step step) {

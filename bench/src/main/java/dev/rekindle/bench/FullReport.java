@@ -31,6 +31,7 @@ record FullReport(Map<Part, Results> results, Properties reasons) {
                 + section("Restore and backup", bothSizes(Figures.MAIN, ", one pair"))
                 + section("Writes during a backup", writes())
                 + section("Continuous backup", table(Figures.CONTINUOUS))
+                + section("Salvage", table(Figures.SALVAGE))
                 + section("Start", table(Figures.START))
                 + section("Under limits", table(Figures.LIMITS))
                 + section("Missed goals", misses())
@@ -93,7 +94,7 @@ record FullReport(Map<Part, Results> results, Properties reasons) {
     }
 
     private String misses() {
-        return join(Stream.of(Figures.MAIN, Figures.WRITES, Figures.CONTINUOUS, Figures.START, Figures.LIMITS)
+        return join(Stream.of(Figures.MAIN, Figures.WRITES, Figures.CONTINUOUS, Figures.SALVAGE, Figures.START, Figures.LIMITS)
                 .flatMap(List::stream)
                 .filter(this::isMissed)
                 .map(figure -> {

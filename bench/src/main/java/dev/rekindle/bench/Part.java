@@ -17,6 +17,7 @@ enum Part {
     REAL_LARGE,
     REPLAY,
     RECORDER,
+    SALVAGE,
     LARGE_VERIFY,
     LARGE_RESTORE,
     LARGE_BACKUP,

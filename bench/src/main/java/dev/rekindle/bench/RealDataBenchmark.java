@@ -22,7 +22,7 @@ record RealDataBenchmark(BenchmarkRunner runner, Programs programs, Workspace wo
         Path snapshot = workspace.root().resolve("real.db");
         workspace.emptyVolume();
         try (var _ = LiveEtcd.start(programs.etcd(), workspace.data())) {
-            fill(valueBytes);
+            fill(VALUE_BYTES_IN_ALL, valueBytes, PUTS_PER_TRANSACTION);
             Invocation.of(
                             programs.etcd().resolve("etcdctl"),
                             "--endpoints",
@@ -40,19 +40,19 @@ record RealDataBenchmark(BenchmarkRunner runner, Programs programs, Workspace wo
     }
 
     /** Writes values between a half and one and a half times {@code valueBytes}. */
-    private static void fill(int valueBytes) throws IOException {
+    static void fill(long bytesInAll, int valueBytes, int putsPerTransaction) throws IOException {
         var random = new Random(1);
         var options = ConnectionOptions.DEFAULTS.withTimeouts(Duration.ofMinutes(1), Duration.ofMinutes(1));
         try (var etcd = EtcdConnection.open(Endpoint.parse(LiveEtcd.ENDPOINT, Endpoint.Scheme.HTTP), options)) {
             List<KvOperation> puts = new ArrayList<>();
-            for (long key = 0; key < VALUE_BYTES_IN_ALL / valueBytes; key++) {
+            for (long key = 0; key < bytesInAll / valueBytes; key++) {
                 byte[] value = new byte[valueBytes / 2 + random.nextInt(valueBytes)];
                 random.nextBytes(value);
                 puts.add(new KvOperation.Put(
                         ByteString.copyFromUtf8("/registry/pods/namespace-" + key % 100 + "/pod-" + key),
                         ByteString.copyFrom(value),
                         0));
-                if (puts.size() == PUTS_PER_TRANSACTION) {
+                if (puts.size() == putsPerTransaction) {
                     etcd.kv().apply(puts);
                     puts.clear();
                 }

@@ -37,6 +37,7 @@ enum Step {
     BUILD("building a snapshot from a log"),
     BUILD_TENFOLD("building a snapshot from ten times the changes"),
     LIVE_REPLAY("a sample of the changes through `etcd` without fsync"),
+    SALVAGE("`rekindle salvage` with a backup"),
     PUTS("puts without the recorder"),
     PUTS_RECORDED("puts with `rekindle keep --continuous`"),
     ETCDUTL_CONFINED("`etcdutl snapshot restore`, 512 MiB");

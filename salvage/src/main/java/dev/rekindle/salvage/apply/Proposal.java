@@ -29,9 +29,6 @@ public record Proposal(long id, ByteString user, long authRevision, Request requ
                 return anonymous(
                         fields.varint(1), new Request.MemberChange(fields.varint(2), fields.varint(3), fields.bytes(4)));
             }
-            if (entry.type() != 0) {
-                return anonymous(0, new Request.Unknown("an entry of type " + entry.type()));
-            }
             if (!fields.has(HEADER) && (entry.data().isEmpty() || fields.has(2))) {
                 return anonymous(fields.varint(1), ofV2(fields.text(3), fields.bytes(4)));
             }

@@ -114,8 +114,7 @@ public final class MemberDatabase implements Closeable {
     }
 
     private static String describe(SnapshotCorruptException e) {
-        return e.what() + (e.page().isPresent() ? " (page " + e.page().getAsLong() + ")" : "") + ": expected "
-                + e.expected() + ", found " + e.found();
+        return e.what() + ": expected " + e.expected() + ", found " + e.found();
     }
 
     @Override

@@ -16,7 +16,9 @@ public record RaftEntry(long index, long term, long type, ByteString data) {
     static RaftEntry parse(ByteString message) throws IOException {
         Fields fields = Fields.of(message);
         var entry = new RaftEntry(fields.varint(3), fields.varint(2), fields.varint(1), fields.bytes(4));
-        if (entry.index < 1 || entry.index > MAX_INDEX || entry.term < 1) {
+        // No checksum covers the type of a record, and a state has fields with the same numbers.
+        boolean typed = entry.type == 0 || (entry.changesMembers() && !entry.data.isEmpty());
+        if (!typed || entry.index < 1 || entry.index > MAX_INDEX || entry.term < 1) {
             throw new InvalidProtocolBufferException("not an entry");
         }
         return entry;
