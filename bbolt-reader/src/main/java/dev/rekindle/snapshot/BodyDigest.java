@@ -51,15 +51,20 @@ final class BodyDigest {
         return total;
     }
 
+    /** Returns the SHA-256 of all bytes so far. The stream may go on. */
+    byte[] whole() {
+        return copy().digest(Arrays.copyOf(held, heldBytes));
+    }
+
     /** Ends the stream. */
     Result finish() {
-        byte[] last = Arrays.copyOf(held, heldBytes);
+        HexFormat hex = HexFormat.of();
+        return new Result(hex.formatHex(whole()), hex.formatHex(copy().digest()), hex.formatHex(held, 0, heldBytes));
+    }
+
+    private MessageDigest copy() {
         try {
-            byte[] body = ((MessageDigest) digest.clone()).digest();
-            return new Result(
-                    HexFormat.of().formatHex(digest.digest(last)),
-                    HexFormat.of().formatHex(body),
-                    HexFormat.of().formatHex(last));
+            return (MessageDigest) digest.clone();
         } catch (CloneNotSupportedException never) {
             throw new IllegalStateException("the JDK's SHA-256 can be cloned", never);
         }

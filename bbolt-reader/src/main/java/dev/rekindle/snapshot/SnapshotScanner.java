@@ -74,6 +74,11 @@ public final class SnapshotScanner {
         digest.update(bytes);
     }
 
+    /** Returns the SHA-256 of the bytes that the digest has consumed. After the last page, that is the file's trailer. */
+    public byte[] digestSoFar() {
+        return digest.whole();
+    }
+
     /** Consumes the next bytes of the file, for the pages only. */
     public void updatePages(ByteBuffer bytes) throws SnapshotCorruptException {
         feed.update(bytes);

@@ -50,9 +50,7 @@ final class CompactedDatabase {
 
     /** Writes all pages, and returns the number of leases with an estimated time to live. */
     long write(ChangeSource source) throws IOException {
-        for (Cursor cursor = base.rows().cursor(); cursor.next(); ) {
-            add(StoredRow.at(cursor));
-        }
+        RowReader.forEach(base.rows(), this::add);
         if (selection.target() > base.revision()) {
             source.read(this::visit);
         }

@@ -1,7 +1,6 @@
 package dev.rekindle.repository.replay;
 
 import com.google.protobuf.ByteString;
-import dev.rekindle.bbolt.Cursor;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.repository.encoding.EncodingException;
@@ -61,10 +60,7 @@ final class HistoryCheck {
 
     Selection run(ChangeSource source, List<HashKv> backupHashes) throws IOException {
         checkpoints.addAll(backupHashes);
-        for (Cursor cursor = base.rows().cursor(); cursor.next(); ) {
-            StoredRow row = StoredRow.at(cursor);
-            index(row, row.parse());
-        }
+        RowReader.forEach(base.rows(), row -> index(row, row.parse()));
         try {
             source.read(this::visit);
         } catch (LogException | EncodingException | SnapshotCorruptException | ObjectStoreException e) {

@@ -38,7 +38,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -253,16 +252,13 @@ public final class SnapshotBuilder {
     /** Reads the pages back, verifies them as a restore will, and appends their SHA-256. */
     private static SnapshotReport seal(FileChannel file) throws IOException {
         var scanner = new SnapshotScanner(ScanOptions.snapshot().collectingRows(Long.MAX_VALUE));
-        var digest = new Sha256();
         Map<String, Stage> stages = Map.of(
-                "replay-trailer",
-                (bytes, _) -> digest.update(bytes),
-                "replay-digest",
+"replay-digest",
                 (bytes, _) -> scanner.updateDigest(bytes),
                 "replay-pages",
                 (bytes, _) -> scanner.updatePages(bytes));
         transfer(file.position(0), stages);
-        ByteBuffer trailer = ByteBuffer.wrap(HexFormat.of().parseHex(digest.hex()));
+        ByteBuffer trailer = ByteBuffer.wrap(scanner.digestSoFar());
         scanner.update(trailer.duplicate());
         BulkLoader.write(file, trailer);
         file.force(true);

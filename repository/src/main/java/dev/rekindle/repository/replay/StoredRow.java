@@ -10,7 +10,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 
 /** A row of bucket {@code key}. */
-record StoredRow(long revision, MemorySegment key, MemorySegment value) {
+public record StoredRow(long revision, MemorySegment key, MemorySegment value) {
     static StoredRow at(Cursor cursor) throws IOException {
         MemorySegment key = cursor.key();
         return new StoredRow(Revision.decode(key).main(), key, cursor.value());
@@ -30,7 +30,7 @@ record StoredRow(long revision, MemorySegment key, MemorySegment value) {
                 MemorySegment.ofBuffer(change.row().asReadOnlyByteBuffer()));
     }
 
-    boolean isDeletion() {
+    public boolean isDeletion() {
         return Revision.isTombstone(key);
     }
 
@@ -38,7 +38,7 @@ record StoredRow(long revision, MemorySegment key, MemorySegment value) {
         return key.mismatch(other.key) < 0 && value.mismatch(other.value) < 0;
     }
 
-    KeyValue parse() throws IOException {
+    public KeyValue parse() throws IOException {
         return KeyValue.parse(value);
     }
 }

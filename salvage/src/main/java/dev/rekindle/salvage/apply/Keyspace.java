@@ -3,7 +3,6 @@ package dev.rekindle.salvage.apply;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rekindle.bbolt.Bucket;
-import dev.rekindle.bbolt.Cursor;
 import dev.rekindle.repository.log.Change;
 import dev.rekindle.repository.log.LoggedRevision;
 import dev.rekindle.salvage.wal.RaftLog;
@@ -25,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import dev.rekindle.repository.replay.RowReader;
 
 /** The live keys and the leases, as etcd's store and lessor keep them. Values stay in the base and the log. */
 final class Keyspace {
@@ -57,18 +57,18 @@ final class Keyspace {
         this.log = log;
         this.revision = base.revision();
         Buckets.read(base, "lease").forEach((id, row) -> leases.put(Buckets.number(id), new GrantedLease(row)));
-        for (Cursor cursor = rows.cursor(); cursor.next(); ) {
-            KeyValue row = KeyValue.parse(cursor.value());
+        RowReader.forEach(rows, stored -> {
+            KeyValue row = stored.parse();
             byte[] key = row.keyBytes();
-            if (Revision.isTombstone(cursor.key())) {
+            if (stored.isDeletion()) {
                 remove(key);
             } else if (row.lease() != 0 || named.mayContain(UnsafeByteOperations.unsafeWrap(key))) {
-                Revision at = Revision.decode(cursor.key());
+                Revision at = Revision.decode(stored.key());
                 set(key, new Key(row.createRevision(), row.modRevision(), row.version(), row.lease(), -at.main(), (int) at.sub()));
             } else if (!leases.isEmpty()) {
-                remove(key);
-            }
-        }
+ remove(key);
+ }
+ });
     }
 
     long revision() {
