@@ -218,8 +218,11 @@ final class RollForward {
         return applier;
     }
 
+    /** Returns how the member's db differs, unless this result may be the one that is wrong. */
     Optional<String> difference() {
-        return comparison.flatMap(DatabaseComparison::difference);
+        return comparison
+                .filter(_ -> !doubts.containsKey(Outcome.Doubt.Kind.BASE) && !doubts.containsKey(Outcome.Doubt.Kind.REQUEST))
+                .flatMap(DatabaseComparison::difference);
     }
 
     RowSpool spool() {

@@ -35,14 +35,14 @@ record NextStep(String advice, String command) {
             case MEMBER_REMOVED ->
                 node.map(flags -> new NextStep("", "rekindle node rejoin" + flags))
                         .orElse(new NextStep(
-                                "To join again, see docs/how-to/replace-a-member.md. If the cluster is gone, this saves what the member had:", save));
+                                "To join again, run etcdctl member add, and start it as that prints. If the cluster is gone, this saves what the member had:", save));
             default -> {
                 if (node.isPresent() && outcome.isPresent()) {
                     yield new NextStep(
                             others.isEmpty() ? "" : others + "; the command checks that first, and then names rekindle node rejoin.",
                             "rekindle node restore --roll-forward" + backups + node.get());
                 }
-                String rejoin = others.isEmpty() ? "" : others + ": see docs/how-to/replace-a-member.md. Otherwise add the others' directories to the command. ";
+                String rejoin = others.isEmpty() ? "" : others + ": etcdctl member remove, member add, and a start with an empty directory. Otherwise add the others' directories to the command. ";
                 yield outcome.isPresent()
                         ? new NextStep(rejoin.strip(), save)
                         : new NextStep(
