@@ -32,19 +32,32 @@ public final class MemberDirectory implements Closeable {
     public static final String STOP_FIRST =
             "stop etcd and whatever restarts it, because each failed start can destroy data that is still on the disk";
 
+    /** What etcd may do while the files are read. */
+    public enum Activity {
+        STOPPED,
+        /** It may start, or run without a quorum. */
+        IDLE,
+        /** It takes writes, and so reuses the pages of its db. A salvage then reads only the WAL. */
+        SERVING
+    }
+
     private final Path given;
     private final Path member;
     private final Path walDir;
     private final List<Object> stamp;
+    private final Activity activity;
     private final Wal wal;
     private final List<MemberDatabase> databases = new ArrayList<>();
 
-    private MemberDirectory(Path given, Path member, Path walDir) throws IOException, CommandFailedException {
+    private MemberDirectory(Path given, Path member, Path walDir, Activity activity) throws IOException, CommandFailedException {
         this.given = given;
         this.member = member;
         this.walDir = walDir;
         this.stamp = stamp();
-        refuseIfInUse();
+        this.activity = activity;
+        if (activity == Activity.STOPPED) {
+            refuseIfInUse();
+        }
         this.wal = Wal.read(walDir);
         try {
             databases.add(new MemberDatabase(snap().resolve("db")));
@@ -69,10 +82,16 @@ public final class MemberDirectory implements Closeable {
 
     /** Reads the whole WAL, and the first pages of the db. Refuses if an etcd uses them. */
     public static MemberDirectory open(Path directory, Optional<Path> walDir) throws IOException, CommandFailedException {
+        return open(directory, walDir, Activity.STOPPED);
+    }
+
+    /** Takes no lock if etcd may run. What the files give is then only a forecast; see {@link #hasChanged}. */
+    public static MemberDirectory open(Path directory, Optional<Path> walDir, Activity activity)
+            throws IOException, CommandFailedException {
         Path member = memberOf(directory).orElseGet(() -> directory.resolve("member"));
         // Listing fails if it is not permitted, whereas a test would say that the files are missing.
         List<Path> _ = list(member);
-        return new MemberDirectory(directory, member, walDir.orElse(member.resolve("wal")));
+        return new MemberDirectory(directory, member, walDir.orElse(member.resolve("wal")), activity);
     }
 
     private static List<Path> list(Path directory) throws IOException {
@@ -100,9 +119,14 @@ public final class MemberDirectory implements Closeable {
 
     /** Refuses if an etcd has run since the files were opened. */
     void requireUnchanged() throws IOException, CommandFailedException {
-        if (!stamp.equals(stamp())) {
+        if (activity == Activity.STOPPED && hasChanged()) {
             throw inUse("it has changed while it was read");
         }
+    }
+
+    /** Returns whether a file was written since they were opened. It also works after {@link #close}. */
+    public boolean hasChanged() throws IOException {
+        return !stamp.equals(stamp());
     }
 
     private CommandFailedException inUse(String what) {
@@ -147,12 +171,12 @@ public final class MemberDirectory implements Closeable {
 
     /** Returns the db, and those that a leader has sent and that are not in its place yet. */
     List<MemberDatabase> databases() {
-        return databases;
+        return activity == Activity.SERVING ? List.of() : databases;
     }
 
     /** Returns the index of the last entry in the db, or 0 if it cannot be read. */
     long databaseIndex() {
-        return database().unchecked().map(Base::index).orElse(0L);
+        return activity == Activity.SERVING ? 0 : database().unchecked().map(Base::index).orElse(0L);
     }
 
     /** Returns whether nothing shows that the WAL has lost its last entries. */
@@ -178,7 +202,7 @@ public final class MemberDirectory implements Closeable {
     }
 
     /** Returns when the WAL was last written, or else the db. */
-    Instant lastWrite() throws IOException {
+    public Instant lastWrite() throws IOException {
         List<Path> segments = Wal.segments(walDir);
         return Files.getLastModifiedTime(segments.isEmpty() ? snap() : segments.getLast()).toInstant();
     }

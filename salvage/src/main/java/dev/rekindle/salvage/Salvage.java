@@ -306,6 +306,11 @@ public final class Salvage implements Closeable {
         return List.copyOf(notes);
     }
 
+    /** Says which backup or change log reaches further than the result, and how to restore it. */
+    Optional<String> newerSource() {
+        return newerSource;
+    }
+
     /** Returns how a member's db differs from a base and the log, if it does. */
     Optional<String> difference() {
         return difference;
