@@ -39,6 +39,11 @@ final class PasswordResetOptions {
             description = "Read the new password from the first line of FILE; - means stdin.")
     private @Nullable String file;
 
+    /** Returns these flags for another command, each after a space. */
+    String asTyped() {
+        return RestoreFlags.flag("--reset-password-of", user) + RestoreFlags.flag("--password-file", file);
+    }
+
     /** Returns the requested reset, if any. May prompt for the password. */
     Optional<PasswordReset> reset(MemberPlan member, Console console) throws Exception {
         if (user == null) {

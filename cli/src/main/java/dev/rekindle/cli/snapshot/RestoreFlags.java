@@ -3,7 +3,9 @@ package dev.rekindle.cli.snapshot;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.bbolt.SnapshotCorruptException.Kind;
 import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.common.text.ShellWord;
 import dev.rekindle.localize.datadir.MemberFiles;
+import dev.rekindle.localize.datadir.TargetCheck;
 import dev.rekindle.localize.datadir.WorkDirectory;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.failure.Reason;
@@ -23,11 +25,15 @@ import dev.rekindle.localize.restore.Restore;
 import dev.rekindle.localize.restore.RestoreResult;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.repository.log.LogException;
+import dev.rekindle.repository.manifest.Manifest;
+import dev.rekindle.repository.manifest.Salvaged;
+import dev.rekindle.salvage.RolledForward;
 import dev.rekindle.snapshot.EtcdMinor;
 import dev.rekindle.snapshot.TrailerPolicy;
 import dev.rekindle.source.BuiltSnapshot;
 import dev.rekindle.source.Replay;
 import dev.rekindle.source.SelectedSnapshot;
+import dev.rekindle.source.TicketSource;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import dev.rekindle.source.failure.ErrorReports;
@@ -39,8 +45,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -100,7 +108,7 @@ public final class RestoreFlags {
             names = "--existing-data",
             paramLabel = "refuse|archive",
             description = "What to do with existing member data: refuse (default), or archive it in DIR/.rekindle.")
-    private ExistingData existingData = ExistingData.REFUSE;
+    private @Nullable ExistingData existingData;
 
     @Option(
             names = "--target-version",
@@ -123,58 +131,135 @@ public final class RestoreFlags {
                     "ID of this restore. If the member was already restored with this ID, exit with 0 and change nothing.")
     private @Nullable String restoreId;
 
+    /** Selects a snapshot, the same one at each call. */
+    public interface SnapshotSupplier {
+        SelectedSnapshot get() throws IOException, CommandFailedException, RestoreException;
+    }
+
+    /**
+     * What is restored.
+     *
+     * @param source gets the target and its staging directory
+     * @param shown the warnings that the user has seen already
+     * @param own present if the snapshot is built from the target's member
+     */
+    private record Input(
+            BiFunction<Target, Path, SnapshotSource> source,
+            Expectations expectations,
+            TrailerPolicy trailer,
+            List<String> shown,
+            DroppedWrites dropped,
+            Optional<RollForwardSource> own) {}
+
     /**
      * Runs the restore and prints the result.
      *
-     * @param expectations the values that the snapshot must match
+     * @param manifest which the snapshot must match
      * @param trailer whether the trailing SHA-256 is required
      */
-    public void restore(Console console, SnapshotSource from, Expectations expectations, TrailerPolicy trailer)
+    void restore(Console console, SnapshotSource from, Optional<Manifest> manifest, TrailerPolicy trailer)
             throws Exception {
-        run(console, _ -> from, expectations, trailer, List.of());
+        Expectations expectations =
+                manifest.isPresent() ? TicketSource.expectations(manifest.get()) : Expectations.NONE;
+        Optional<Salvaged> salvaged = manifest.flatMap(Manifest::salvage);
+        salvaged.map(Salvaged::notice).ifPresent(console::note);
+        List<String> shown = salvaged.flatMap(Salvaged::warning).stream().toList();
+        DroppedWrites dropped = manifest.map(DroppedWrites::of).orElse(DroppedWrites.UNKNOWN);
+        run(console, new Input((_, _) -> from, expectations, trailer, shown, dropped, Optional.empty()));
     }
 
     /** Restores what a source has selected, and prints the result. */
     public void restore(Console console, SelectedSnapshot snapshot) throws Exception {
         Optional<SnapshotSource> stream = snapshot.stream();
-        if (stream.isPresent()) {
-            run(console, _ -> stream.get(), snapshot.expectations(), TrailerPolicy.REQUIRED, snapshot.warnings());
-        } else {
-            buildAndRestore(console, snapshot);
+        if (stream.isEmpty()) {
+            buildAndRestore(console, () -> snapshot);
+            return;
         }
+        run(
+                console,
+                new Input(
+                        (_, _) -> stream.get(),
+                        snapshot.expectations(),
+                        TrailerPolicy.REQUIRED,
+                        snapshot.warnings(),
+                        DroppedWrites.of(() -> snapshot),
+                        Optional.empty()));
     }
 
-    /** Builds a snapshot, restores it and prints the result. */
-    public void buildAndRestore(Console console, Replay replay) throws Exception {
+    /** Builds a snapshot, restores it and prints the result. It selects only if there is work to do. */
+    public void buildAndRestore(Console console, SnapshotSupplier selection) throws Exception {
+        build(console, _ -> file -> selection.get().build(file), DroppedWrites.of(selection), Optional.empty());
+    }
+
+    /** Restores what the target's own member gives, and prints the result. */
+    public void rollForward(Console console, RollForwardSource own) throws Exception {
+        if (existingData == ExistingData.REFUSE) {
+            throw ErrorReport.usage("--roll-forward archives the existing data", "omit --existing-data")
+                    .asException();
+        }
+        String memberFlags = asTyped();
+        MemberPlan member = member(new RestoreSettings(console.environment()));
+        if (member.identify().members().size() > 1) {
+            String directory = ShellWord.quote(dataDir == null ? member.name() + ".etcd" : dataDir.toString());
+            throw own.refusalOfSeveral(directory + flag("--wal-dir", walDir), memberFlags);
+        }
+        existingData = ExistingData.ARCHIVE;
+        build(
+                console,
+                target -> file -> own.build(console, target, memberFlags, file),
+                DroppedWrites.UNKNOWN,
+                Optional.of(own));
+    }
+
+    /** Returns these flags for another command, each after a space, without {@code --existing-data}. */
+    private String asTyped() {
+        return flag("--data-dir", dataDir)
+                + flag("--wal-dir", walDir)
+                + flag("--name", name)
+                + flag("--initial-cluster", initialCluster)
+                + flag("--initial-advertise-peer-urls", advertisePeerUrls)
+                + flag("--initial-cluster-token", clusterToken)
+                + (markCompacted ? flag("--bump-revision", bumpRevision) + " --mark-compacted" : "")
+                + flag("--target-version", targetVersion)
+                + (allowEmpty ? " --allow-empty" : "")
+                + password.asTyped()
+                + flag("--restore-id", restoreId);
+    }
+
+    static String flag(String name, @Nullable Object value) {
+        return value == null ? "" : " " + name + " " + ShellWord.quote(value.toString());
+    }
+
+    private void build(
+            Console console, Function<Target, Replay> replay, DroppedWrites dropped, Optional<RollForwardSource> own)
+            throws Exception {
         OptionalLong bump = bump();
         run(
                 console,
-                staging -> new ReplaySource(replay, staging, bump),
-                Expectations.NONE,
-                TrailerPolicy.REQUIRED,
-                List.of());
+                new Input(
+                        (target, staging) -> new ReplaySource(replay.apply(target), staging, bump),
+                        Expectations.NONE,
+                        TrailerPolicy.REQUIRED,
+                        List.of(),
+                        dropped,
+                        own));
     }
 
-    private void run(
-            Console console,
-            Function<Path, SnapshotSource> source,
-            Expectations expectations,
-            TrailerPolicy trailer,
-            List<String> shown)
-            throws Exception {
+    private void run(Console console, Input input) throws Exception {
         var settings = new RestoreSettings(console.environment());
         MemberPlan member = member(settings);
         Path directory = Path.of(settings.add("data-dir", dataDir, member.name() + ".etcd"));
         settings.add("wal-dir", walDir, directory.resolve("member/wal"));
-        Target target = Target.of(directory, Optional.ofNullable(walDir), existingData, new Ownership.Inherited());
+        ExistingData existing = existingData == null ? ExistingData.REFUSE : existingData;
+        Target target = Target.of(directory, Optional.ofNullable(walDir), existing, new Ownership.Inherited());
         String token = restoreId == null ? freshToken() : restoreId;
-        SnapshotSource from = source.apply(new WorkDirectory(target.dataDir()).staging(token));
+        SnapshotSource from = input.source().apply(target, new WorkDirectory(target.dataDir()).staging(token));
         RestoreRequest request = RestoreRequest.of(
                 token,
                 target,
                 new Content.FromSnapshot(
-                        from, member, acceptance(expectations, trailer), bump(), password.reset(member, console)));
-        var warnings = new ArrayList<>(shown);
+                        from, member, acceptance(input.expectations(), input.trailer()), bump(), password.reset(member, console)));
+        var warnings = new ArrayList<>(input.shown());
         Consumer<String> warn = warning -> {
             warnings.add(warning);
             console.note("warning: " + warning);
@@ -182,18 +267,34 @@ public final class RestoreFlags {
         var disk = new PosixDisk();
         var old = new MemberFiles(target.dataDir(), disk);
         var membership = new MembershipCheck(member.identify(), settings, warn);
-        RestoreResult result;
-        try (var progress = new RestoreProgress(console, from.describe())) {
-            result = Restore.run(request, disk, progress, () -> {
+        var check = new TargetCheck() {
+            @Override
+            public void run() throws RestoreException, IOException {
                 settings.warnings().forEach(warn);
                 new DirectoryCheck(target, old, settings, warn).run();
                 membership.compareWith(old, target.walDir().orElse(old.defaultWalDir()));
-            });
+                input.dropped()
+                        .in(target)
+                        .ifPresent(newer -> warn.accept("the old member " + newer
+                                + ". They stay in its archive, which rekindle salvage reads; rekindle restore"
+                                + " --roll-forward would have kept them"));
+            }
+
+            @Override
+            public void staged(Path database) throws IOException {
+                if (input.own().isPresent()) {
+                    input.own().get().requireUnchanged();
+                }
+            }
+        };
+        RestoreResult result;
+        try (var progress = new RestoreProgress(console, from.describe())) {
+            result = Restore.run(request, disk, progress, check);
         } catch (SnapshotCorruptException e) {
             ErrorReport error = ErrorReports.ofSnapshot(from.describe(), e);
             throw (e.kind() == Kind.TRAILER_MISSING ? error.withNext(MISSING_HASH_HINT) : error).asException();
         } catch (RestoreException e) {
-            throw withFlagHints(e).asException();
+            throw withFlagHints(e, () -> input.dropped().in(target)).asException();
         } catch (LogException e) {
             throw ErrorReports.of(e).asException();
         } catch (IOException e) {
@@ -210,7 +311,9 @@ public final class RestoreFlags {
         }
         Optional<BuiltSnapshot> built = from instanceof ReplaySource replayed ? replayed.built() : Optional.empty();
         built.ifPresent(snapshot -> warnings.addAll(snapshot.warnings()));
-        console.result(new RestoreOutput(result, target, member.identify(), bump(), warnings, built));
+        Optional<RolledForward> own = input.own().flatMap(RollForwardSource::built);
+        console.result(new RestoreOutput(
+                result, target, member.identify(), bump(), warnings, built.filter(_ -> own.isEmpty()), own));
     }
 
     private Acceptance acceptance(Expectations expectations, TrailerPolicy trailer) throws UsageException {
@@ -249,12 +352,15 @@ public final class RestoreFlags {
     }
 
     /** Replaces the engine's hints, which refer to ticket fields, with hints about flags. */
-    private static ErrorReport withFlagHints(RestoreException e) {
+    private static ErrorReport withFlagHints(RestoreException e, Supplier<Optional<String>> dropped) {
         ErrorReport error = ErrorReports.of(e);
         if (e.reason() == Reason.TARGET_NOT_EMPTY
                 && String.valueOf(e.getMessage()).contains("set existing-data")) {
             return error.firstSentence()
-                    .withNext("choose another --data-dir, or archive the old data with --existing-data archive");
+                    .withNext(dropped.get()
+                                    .map(newer -> "it " + newer + ". To keep them, use rekindle restore --roll-forward. Or ")
+                                    .orElse("")
+                            + "choose another --data-dir, or archive the old data with --existing-data archive");
         }
         return e.reason() == Reason.EMPTY_KEYSPACE
                 ? error.withNext("the restored cluster would look healthy but be empty; if that is what you"

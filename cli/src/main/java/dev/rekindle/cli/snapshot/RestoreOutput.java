@@ -13,6 +13,8 @@ import dev.rekindle.localize.request.Progress.Step;
 import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.restore.RestoreResult;
 import dev.rekindle.localize.restore.RestoreResult.Restored;
+import dev.rekindle.salvage.Outcome;
+import dev.rekindle.salvage.RolledForward;
 import dev.rekindle.source.BuiltSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +35,8 @@ record RestoreOutput(
         ClusterIdentity cluster,
         OptionalLong bump,
         List<String> warnings,
-        Optional<BuiltSnapshot> built)
+        Optional<BuiltSnapshot> built,
+        Optional<RolledForward> rolledForward)
         implements CommandOutput {
     @Override
     public void writeText(TextOutput out) throws IOException {
@@ -85,6 +88,7 @@ record RestoreOutput(
                                 + restored.report().sha256())
                 .add("  time", Elapsed.of(total));
         built.ifPresent(snapshot -> facts.add("  replayed", snapshot.summary()));
+        rolledForward.ifPresent(own -> facts.add("  salvaged", own.describe()));
         replayNotes().forEach(note -> facts.add("  note", note));
         restored.archived().ifPresent(path -> facts.add("  old data", path));
         facts.add(
@@ -99,7 +103,9 @@ record RestoreOutput(
     }
 
     private List<String> replayNotes() {
-        return built.map(snapshot -> snapshot.result().notes()).orElse(List.of());
+        return built.map(snapshot -> snapshot.result().notes())
+                .or(() -> rolledForward.map(RolledForward::notes))
+                .orElse(List.of());
     }
 
     private String owner() throws IOException {
@@ -145,6 +151,14 @@ record RestoreOutput(
         json.writeEndArray();
         if (built.isPresent()) {
             built.get().writeJson(json);
+        }
+        if (rolledForward.isPresent()) {
+            json.writeObjectFieldStart("salvage");
+            Outcome outcome = rolledForward.get().outcome();
+            json.writeStringField("label", outcome.label().toString());
+            json.writeNumberField("exactRevision", outcome.exactRevision());
+            json.writeBooleanField("complete", outcome.isComplete());
+            json.writeEndObject();
         }
         ManifestPrinter.writeWarnings(warnings, json);
         writeTimings(json, restored.timings());

@@ -3,17 +3,14 @@ package dev.rekindle.cli.snapshot;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
-import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.objectstore.url.StoreUrl;
-import dev.rekindle.repository.manifest.Salvaged;
 import dev.rekindle.repository.select.Selector;
 import dev.rekindle.snapshot.TrailerPolicy;
 import dev.rekindle.source.KeyFiles;
 import dev.rekindle.source.Place;
 import dev.rekindle.source.Source;
 import dev.rekindle.source.Stores;
-import dev.rekindle.source.TicketSource;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import dev.rekindle.source.flags.IncrementFlags;
@@ -119,11 +116,8 @@ final class SnapshotRestoreCommand implements Subcommand {
         }
         Optional<LocalManifest> choice =
                 isFile ? LocalManifest.of(Path.of(source), manifest) : LocalManifest.named(manifest);
-        Expectations expectations =
-                choice.isPresent() ? TicketSource.expectations(choice.get().manifest()) : Expectations.NONE;
-        choice.flatMap(used -> used.manifest().salvage()).map(Salvaged::notice).ifPresent(console::note);
         try {
-            flags.restore(console, from, expectations, skipHashCheck ? TrailerPolicy.IGNORED : TrailerPolicy.REQUIRED);
+            flags.restore(console, from, choice.map(LocalManifest::manifest), skipHashCheck ? TrailerPolicy.IGNORED : TrailerPolicy.REQUIRED);
         } catch (CommandFailedException e) {
             throw choice.map(used -> used.explain(e)).orElse(e);
         }

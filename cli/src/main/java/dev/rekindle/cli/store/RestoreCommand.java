@@ -1,6 +1,8 @@
 package dev.rekindle.cli.store;
 
 import dev.rekindle.cli.snapshot.RestoreFlags;
+import dev.rekindle.cli.snapshot.RollForwardFlags;
+import dev.rekindle.cli.snapshot.RollForwardSource;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
@@ -12,12 +14,15 @@ import dev.rekindle.repository.select.Selector;
 import dev.rekindle.source.Place;
 import dev.rekindle.source.SelectedSnapshot;
 import dev.rekindle.source.Source;
+import dev.rekindle.source.TypedPoint;
 import dev.rekindle.source.failure.CommandFailedException;
+import dev.rekindle.source.failure.ErrorReport;
 import dev.rekindle.source.flags.OtherToolFlags;
 import dev.rekindle.source.flags.PlaceFlags;
 import dev.rekindle.source.flags.PointFlags;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -56,10 +61,15 @@ final class RestoreCommand implements Subcommand {
     private final PointFlags at = new PointFlags();
 
     @Mixin
+    private final RollForwardFlags own = new RollForwardFlags();
+
+    @Mixin
     private final OtherToolFlags others = new OtherToolFlags();
 
     @Mixin
     private final RestoreFlags flags = new RestoreFlags();
+
+    private Optional<SelectedSnapshot> selected = Optional.empty();
 
     @Override
     public InterruptBehavior interruptBehavior() {
@@ -68,6 +78,10 @@ final class RestoreCommand implements Subcommand {
 
     @Override
     public void run(Console console) throws Exception {
+        if (own.isGiven() || own.allowsUnconfirmed()) {
+            rollForward(console);
+            return;
+        }
         Place place = from.place("--latest", latest);
         if (place.isStored()) {
             preload(place.url());
@@ -76,17 +90,45 @@ final class RestoreCommand implements Subcommand {
         try (var source = new Source(latest.isPresent() ? place.asDirectory() : place, console)) {
             if (selector instanceof Selector.At && source.place().isDirectory()) {
                 // Selects late, so that a repeated --restore-id succeeds after its time has left the window.
-                flags.buildAndRestore(
-                        console, file -> select(source, selector, console).build(file));
+                flags.buildAndRestore(console, () -> select(source, selector, console));
             } else {
                 flags.restore(console, select(source, selector, console));
             }
         }
     }
 
+    private void rollForward(Console console) throws Exception {
+        Optional<TypedPoint> point = at.point(console);
+        own.check(point, at.before());
+        if (others.increments().replayed()) {
+            throw ErrorReport.usage("--roll-forward and --replay-increments are mutually exclusive", "pass one of them")
+                    .asException();
+        }
+        OptionalLong revision = point.flatMap(TypedPoint::revision).map(OptionalLong::of).orElse(OptionalLong.empty());
+        if (from.from().or(() -> latest).isEmpty() && from.keys().recoveryFile().isEmpty()) {
+            flags.rollForward(console, new RollForwardSource(Optional.empty(), "", revision, own.allowsUnconfirmed()));
+            return;
+        }
+        Place named = from.place("--latest", latest);
+        Place place = latest.isPresent() ? named.asDirectory() : named;
+        try (var source = new Source(place, console)) {
+            String typed = " --from " + place.argument(place.toString()) + from.keys().asTyped();
+            if (!place.isDirectory() && place.isStored() && place.keys().verifier().isPresent()) {
+                // A salvage also takes a snapshot without a manifest, which nobody has signed.
+                SelectedSnapshot _ = others.select(source, Selector.LATEST);
+            }
+            flags.rollForward(
+                    console, new RollForwardSource(Optional.of(source), typed, revision, own.allowsUnconfirmed()));
+        }
+    }
+
     private SelectedSnapshot select(Source source, Selector selector, Console console)
             throws IOException, CommandFailedException, RestoreException {
+        if (selected.isPresent()) {
+            return selected.get();
+        }
         SelectedSnapshot snapshot = others.select(source, selector);
+        selected = Optional.of(snapshot);
         console.note("restoring " + snapshot.describe()
                 + (snapshot.chosen().isEmpty() ? ", which has no manifest: only its integrity is verified" : ""));
         if (snapshot.chosen().filter(chosen -> chosen.backup().rewritten()).isPresent()) {

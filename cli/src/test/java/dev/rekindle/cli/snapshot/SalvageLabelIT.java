@@ -63,6 +63,11 @@ class SalvageLabelIT {
                 CommandLineRun.of("copy", file, copy))) {
             assertThat(run.orFail().out() + run.err()).contains(line);
         }
+        assertThat(json("snapshot", "restore", file, "--data-dir", directory.resolve("c"))
+                        .path("warnings")
+                        .valueStream()
+                        .map(JsonNode::asText))
+                .containsExactlyElementsOf(salvaged.warning().stream().toList());
         for (String command : List.of("verify", "status")) {
             assertThat(json("snapshot", command, copy).at("/salvage/label").asText())
                     .isEqualTo(label.toString());
