@@ -182,6 +182,10 @@ final class EtcdErrors {
         if (text.contains("not an ssl/tls record")) {
             return tls(NO_TLS);
         }
+        if (text.contains("handshake timed out")) {
+            return tls("TLS failed: handshake timed out; an etcd that has restarted without a quorum answers no client."
+                    + " In that case stop it, and run rekindle diagnose on its data directory");
+        }
         return tls("TLS failed: " + ssl.get().getMessage());
     }
 
