@@ -171,7 +171,9 @@ class NodePointInTimeIT {
                     none,
                     none,
                     TypedPoint.parse(Optional.of("end"), Optional.empty(), none, user),
-                    Optional.empty());
+                    Optional.empty(),
+                    false,
+                    false);
 
             NodeOutcome outcome = new NodeCommands(new NodeRoot(host.path("/")), user, EtcdHosts.TIMEOUT, "test")
                     .restore(Optional.of(request), Optional.empty(), Optional.empty());
@@ -217,7 +219,7 @@ class NodePointInTimeIT {
     }
 
     /** Writes a key, and waits until the log can restore it. */
-    private static void awaitRecorded(EtcdHosts.Host host, RunningCommand keep, String key) throws IOException {
+    static void awaitRecorded(EtcdHosts.Host host, RunningCommand keep, String key) throws IOException {
         host.put("/keys/" + key, "x");
         Instant written = Instant.now().plusSeconds(1);
         try (FileStore store = FileStore.open(Files.createDirectories(host.path("/var/lib/rekindle")))) {

@@ -1,6 +1,7 @@
 package dev.rekindle.node;
 
 import dev.rekindle.common.names.ControlPlaneNames;
+import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.node.controlplane.Distribution;
 import dev.rekindle.node.controlplane.DurableFiles;
 import dev.rekindle.node.controlplane.NodeRoot;
@@ -15,13 +16,17 @@ import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.catalogue.CatalogueReader;
 import dev.rekindle.repository.encoding.DataKey;
 import dev.rekindle.repository.encoding.Decoding;
+import dev.rekindle.repository.log.RestorePoint;
 import dev.rekindle.repository.manifest.Manifest;
 import dev.rekindle.repository.select.Chosen;
 import dev.rekindle.repository.select.Repository;
+import dev.rekindle.repository.select.Rule;
 import dev.rekindle.repository.select.Selector;
+import dev.rekindle.salvage.Backups;
 import dev.rekindle.source.Caller;
 import dev.rekindle.source.KeyFiles;
 import dev.rekindle.source.Place;
+import dev.rekindle.source.ScratchSpace;
 import dev.rekindle.source.SelectedSnapshot;
 import dev.rekindle.source.Source;
 import dev.rekindle.source.Stores;
@@ -135,11 +140,44 @@ final class BackupSource implements AutoCloseable {
                     ? restorable().findAny().isEmpty()
                     : source.entry().filter(entry -> entry.manifest().isEmpty()).isPresent()) {
                 throw e.error()
-                        .withNext("run this on a node that has a backup, or pass --recovery-file or --from")
+                        .withNext("run this on a node that has a backup, or pass --recovery-file or --from."
+                                + " To restore this node's own data, run: " + command + " --roll-forward")
                         .asException();
             }
             throw e;
         }
+    }
+
+    /** Returns the backups to which a WAL may be applied. */
+    Backups bases(ScratchSpace scratch) throws IOException, CommandFailedException, RestoreException {
+        if (!source.place().isDirectory() && source.place().keys().verifier().isPresent()) {
+            // A salvage also takes a snapshot without a manifest, which nobody has signed.
+            SelectedSnapshot _ = source.select(Selector.LATEST, Set.of());
+        }
+        return Backups.in(source, scratch);
+    }
+
+    /** Returns the revision of the newest stored state, of whichever etcd; the highest if that is ambiguous, or else 0. */
+    long newestRevision() throws IOException {
+        try {
+            return source.select(new Selector.At(new RestorePoint.AtEnd()), Set.of(Rule.FALL_BACK))
+                    .chosen()
+                    .orElseThrow()
+                    .revision();
+        } catch (CommandFailedException e) {
+            return memberships().stream()
+                    .filter(_ -> e.error().reason().equals("BackupAmbiguous"))
+                    .mapToLong(ClusterSituation.Membership::revision)
+                    .max()
+                    .orElse(0);
+        }
+    }
+
+    /** Adds the flags to a command that roll this node's WAL forward from these backups. */
+    String rollForward(String command, NodeRequest request) {
+        Place place = source.place();
+        return command + " --roll-forward"
+                + (request.from().isPresent() ? " --from " + place.argument(place.toString()) : "");
     }
 
     /** Returns the lines of a plan that say what was skipped, is in doubt, or is newer. */

@@ -3,6 +3,7 @@ package dev.rekindle.node;
 import dev.rekindle.localize.datadir.MemberFiles;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.request.Target;
+import dev.rekindle.snapshot.Member;
 import dev.rekindle.snapshot.MemberRole;
 import dev.rekindle.snapshot.SnapshotFile;
 import java.io.IOException;
@@ -26,7 +27,18 @@ import java.util.stream.Stream;
  */
 record ClusterSituation(List<MemberState> states, List<Membership> recorded) {
     /** The voters at some revision. */
-    record Membership(long revision, List<Peer> peers) {}
+    record Membership(long revision, List<Peer> peers) {
+        static Membership of(long revision, List<Member> stored) {
+            return new Membership(
+                    revision,
+                    stored.stream()
+                            .filter(member -> member.role() != MemberRole.LEARNER)
+                            .map(member -> new Peer(
+                                    member.name().isEmpty() ? Long.toHexString(member.id()) : member.name(),
+                                    member.peerUrls()))
+                            .toList());
+        }
+    }
 
     MemberState self() {
         return states.getFirst();
@@ -115,17 +127,20 @@ record ClusterSituation(List<MemberState> states, List<Membership> recorded) {
                 all);
     }
 
+    /** Adds a membership, and asks again if it has a member that was not asked. */
+    ClusterSituation knowing(Membership membership, MemberProbe probe) throws InterruptedException {
+        List<Peer> asked = states.stream().map(MemberState::peer).toList();
+        return new ClusterSituation(
+                membership.peers().stream().allMatch(peer -> peer.isAmong(asked))
+                        ? states
+                        : probe.survey(Stream.concat(asked.stream(), membership.peers().stream()).toList()),
+                Stream.concat(Stream.of(membership), recorded.stream()).toList());
+    }
+
     /** Reads the members that a data directory records. */
     static Optional<Membership> ofData(Path dataDir) {
         try (SnapshotFile data = SnapshotFile.open(new MemberFiles(dataDir, new PosixDisk()).database())) {
-            return Optional.of(new Membership(
-                    data.revision(),
-                    data.members().stream()
-                            .filter(member -> member.role() != MemberRole.LEARNER)
-                            .map(member -> new Peer(
-                                    member.name().isEmpty() ? Long.toHexString(member.id()) : member.name(),
-                                    member.peerUrls()))
-                            .toList()));
+            return Optional.of(Membership.of(data.revision(), data.members()));
         } catch (IOException _) {
             return Optional.empty(); // it is lost or damaged, or etcd has just overwritten a page
         }

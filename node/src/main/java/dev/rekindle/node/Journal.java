@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param number counts the node's restores from 1
  * @param token names the restore's receipt and archive in the data directory
  * @param ticket absent for {@link Role#REJOIN}
- * @param backup the key of the backup in the request's store, for {@link Role#FIRST}
+ * @param backup the key of the backup in the request's store, for {@link Role#FIRST} unless it rolls forward
  * @param members of the cluster that this node becomes a member of, as {@code --initial-cluster}
  * @param clusterId of that cluster, in hex
  * @param begun the time; earlier releases wrote none
@@ -83,6 +83,13 @@ record Journal(
     Journal writtenAt(Instant time) {
         Journal dated = with(phase, begun.or(() -> Optional.of(time.toString())), undone);
         return phase == Phase.UNDONE ? dated.undoneAt(time, false) : dated;
+    }
+
+    /** Replaces the snapshot. The ticket must lead to the same cluster. */
+    Journal withTicket(JoinTicket other) {
+        return new Journal(
+                format, number, phase, role, machine, token, request, Optional.of(other.encode()), backup, members,
+                clusterId, dataDir, walDir, begun, undone);
     }
 
     private Journal with(Phase next, Optional<String> newBegun, Optional<Undone> newUndone) {

@@ -6,6 +6,7 @@ import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.request.Content;
 import dev.rekindle.localize.request.Progress;
 import dev.rekindle.localize.request.RestoreRequest;
+import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.restore.Restore;
 import dev.rekindle.localize.restore.RestoreResult;
 import dev.rekindle.source.failure.CommandFailedException;
@@ -32,6 +33,48 @@ record MemberReplacer(Session session, Machine machine, Journal journal) {
     /** Returns false after a dry run. */
     boolean replace(Content content, Approval approval)
             throws IOException, RestoreException, CommandFailedException, InterruptedException {
+        return replaceStopped(content, database -> {
+            boolean isApproved = approval.run(database);
+            if (isApproved) {
+                stop();
+            }
+            return isApproved;
+        });
+    }
+
+    /** Records the user's consent, and stops the control plane. */
+    void stop() throws IOException, CommandFailedException, InterruptedException {
+        session.state().write(journal);
+        new Components(session).stop(machine.target());
+    }
+
+    /** Completes the renames of a restore that was killed among them, as every restore does first. */
+    static void recover(Target target) throws IOException, RestoreException, InterruptedException {
+        var check = new TargetCheck() {
+            @Override
+            public void run() throws IOException {
+                throw new NotApprovedException(null);
+            }
+
+            @Override
+            public boolean stopsEtcd() {
+                return true;
+            }
+        };
+        try {
+            RestoreResult _ = Restore.run(
+                    new RestoreRequest(Machine.newToken(), target, new Content.Nothing()),
+                    new PosixDisk(),
+                    Progress.SILENT,
+                    check);
+        } catch (NotApprovedException _) {
+            // The check comes after the recovery, and before anything is staged.
+        }
+    }
+
+    /** Replaces the data if the approval returns true, which must have called {@link #stop} by then. */
+    boolean replaceStopped(Content content, Approval approval)
+            throws IOException, RestoreException, CommandFailedException, InterruptedException {
         Path _ = session.program("systemctl");
         var check = new TargetCheck() {
             @Override
@@ -50,8 +93,6 @@ record MemberReplacer(Session session, Machine machine, Journal journal) {
                     if (!approval.run(database)) {
                         throw new NotApprovedException(null);
                     }
-                    session.state().write(journal);
-                    new Components(session).stop(machine.target());
                 } catch (CommandFailedException e) {
                     throw new NotApprovedException(e);
                 }

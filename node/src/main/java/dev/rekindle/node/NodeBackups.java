@@ -31,9 +31,14 @@ import java.util.Optional;
 record NodeBackups(Session session) {
     private static final long RESERVE_BYTES = 1L << 30;
 
-    /** Saves data that is newer than the backup, where {@code --latest} does not look. */
+    /** Returns where newer data is saved. {@code --latest} does not look there. */
+    Path newerData() {
+        return session.state().directory().resolve("before-restore");
+    }
+
+    /** Saves data that is newer than the backup. */
     void saveNewerData(MemberProbe probe, MemberState member) throws InterruptedException {
-        Path directory = session.state().directory().resolve("before-restore");
+        Path directory = newerData();
         BackupOptions options = member.hasQuorum()
                 ? BackupOptions.DEFAULTS
                         .withComparison(BackupOptions.Comparison.SKIP)

@@ -56,7 +56,7 @@ public record NodeCommands(NodeRoot root, NodeUser user, Duration timeout, Strin
             NodeRequest request = given.or(() -> interrupted.map(Journal::request))
                     .orElseThrow(() -> ErrorReport.usage(
                                     "no restore of this node was interrupted, and no backup is named",
-                                    "pass --latest, --at, --from or --join")
+                                    "pass --latest, --at, --from, --roll-forward or --join")
                             .asException());
             Optional<Journal> same =
                     interrupted.filter(journal -> journal.request().equals(request));
@@ -113,6 +113,12 @@ public record NodeCommands(NodeRoot root, NodeUser user, Duration timeout, Strin
                                 "name one with --distribution, or omit --write-to on a node of kubeadm")
                         .asException();
             }
+            if (request.rollForward()) {
+                throw ErrorReport.usage(
+                                "--roll-forward is not for a distribution that has a restore of its own",
+                                "stop etcd, save its data with rekindle salvage, and pass that file with --from")
+                        .asException();
+            }
             Path target = directory
                     .orElseGet(() -> root.resolve("/var/lib/rekindle-restore"))
                     .toAbsolutePath()
@@ -143,10 +149,13 @@ public record NodeCommands(NodeRoot root, NodeUser user, Duration timeout, Strin
                     return rejoin(new Rejoin(session, request, machine, probe, cluster), ticket);
                 }
                 var restore = new SnapshotRestore(session, request, backups, machine, probe, cluster);
+                Optional<Journal> interrupted =
+                        session.state().unfinished().filter(journal -> journal.role() != Journal.Role.REJOIN);
                 replaced = ticket.isPresent()
                         ? restore.join(ticket.get())
-                        : restore.begin(
-                                session.state().unfinished().filter(journal -> journal.role() != Journal.Role.REJOIN));
+                        : request.rollForward()
+                                ? new RollForwardRestore(restore).begin(interrupted)
+                                : restore.begin(interrupted);
             }
         }
         return replaced.isPresent() ? new RestoreCompletion(session).run(replaced.get()) : NodeOutcome.DRY_RUN;

@@ -56,7 +56,7 @@ public final class NodeHistory {
                 ticket.get().revision(),
                 true,
                 Optional.of(journal.backup()
-                                .orElse("the snapshot of "
+                                .orElse((journal.request().rollForward() ? "the WAL of " : "the snapshot of ")
                                         + ticket.get().first().name())
                         + (journal.request().point().isPresent() ? " up to" : " at") + " revision "
                         + (ticket.get().revision() - ticket.get().bump()))));

@@ -3,6 +3,7 @@ package dev.rekindle.node;
 import dev.rekindle.common.keys.RecoveryFile;
 import dev.rekindle.common.text.ShellWord;
 import dev.rekindle.node.controlplane.NodeRoot;
+import dev.rekindle.repository.log.RestorePoint;
 import dev.rekindle.repository.select.Selector;
 import dev.rekindle.source.KeyFiles;
 import dev.rekindle.source.TypedPoint;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +28,8 @@ import java.util.stream.Stream;
  * @param replaced a lost member whose place a new machine takes
  * @param point up to which recorded changes are applied
  * @param before the time before which a full backup must have been complete
+ * @param rollForward whether the node's own WAL is applied; the point is then at most a revision
+ * @param allowUnconfirmed whether its result may be in doubt or stop early
  */
 public record NodeRequest(
         Optional<String> from,
@@ -38,7 +42,9 @@ public record NodeRequest(
         Optional<String> address,
         Optional<String> replaced,
         Optional<TypedPoint> point,
-        Optional<TypedPoint> before) {
+        Optional<TypedPoint> before,
+        boolean rollForward,
+        boolean allowUnconfirmed) {
     public NodeRequest {
         verifyKeys = List.copyOf(verifyKeys);
         decryptKeys = List.copyOf(decryptKeys);
@@ -54,7 +60,15 @@ public record NodeRequest(
                 recovery);
     }
 
+    OptionalLong atRevision() {
+        return point.flatMap(TypedPoint::revision).map(OptionalLong::of).orElse(OptionalLong.empty());
+    }
+
     Selector selector() {
+        if (rollForward) {
+            // The WAL is compared with the end of the change log.
+            return new Selector.At(new RestorePoint.AtEnd());
+        }
         return point.isPresent()
                 ? new Selector.At(point.get().toPoint())
                 : new Selector.Latest(

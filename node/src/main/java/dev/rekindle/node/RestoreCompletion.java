@@ -47,7 +47,7 @@ record RestoreCompletion(Session session) {
 
     private SnapshotServer.Opener snapshot(Journal journal, BackupSource backups)
             throws IOException, CommandFailedException {
-        if (journal.request().point().isPresent()) {
+        if (journal.request().point().isPresent() || journal.request().rollForward()) {
             Path built = session.state().builtSnapshot(journal.joinTicket()).toRealPath();
             return () -> Files.newInputStream(built);
         }

@@ -64,7 +64,7 @@ record SnapshotRestore(
         }
     }
 
-    private Path builtFile() throws IOException {
+    Path builtFile() throws IOException {
         return session.state().work().resolve("replay/snapshot.db");
     }
 
@@ -75,7 +75,7 @@ record SnapshotRestore(
         CatalogueEntry entry = choice.backup();
         Manifest manifest = choice.manifest();
         long revision = choice.revision();
-        long bumped = bumpedRevision(Math.max(cluster.highestRevision(), choice.highestRevision()), entry);
+        long bumped = bumpedRevision(Math.max(cluster.highestRevision(), choice.highestRevision()), entry.time());
         var ticket = new JoinTicket(
                 Machine.newToken(),
                 built.map(result -> result.report().sha256())
@@ -114,12 +114,22 @@ record SnapshotRestore(
             if (built.isPresent()) {
                 DurableFiles.rename(builtFile(), session.state().builtSnapshot(ticket));
             }
-            Optional<MemberState> newer = cluster.newerThan(revision);
-            if (newer.isPresent()) {
-                new NodeBackups(session).saveNewerData(probe, newer.get());
-            }
+            saveNewerData(revision);
             return true;
         });
+    }
+
+    Optional<String> describeSaving(long revision) {
+        return cluster.newerThan(revision)
+                .map(member -> "The newer data of " + member.peer().name() + " is saved first, in "
+                        + new NodeBackups(session).newerData() + ".");
+    }
+
+    void saveNewerData(long revision) throws InterruptedException {
+        Optional<MemberState> newer = cluster.newerThan(revision);
+        if (newer.isPresent()) {
+            new NodeBackups(session).saveNewerData(probe, newer.get());
+        }
     }
 
     /** Returns the journal of the replaced member, or empty after a dry run. */
@@ -164,7 +174,7 @@ record SnapshotRestore(
         });
     }
 
-    private interface Question {
+    interface Question {
         boolean ask(List<String> checked) throws IOException, CommandFailedException, InterruptedException;
     }
 
@@ -175,29 +185,37 @@ record SnapshotRestore(
             Optional<NodeRoot> saved,
             Question question)
             throws IOException, RestoreException, CommandFailedException, InterruptedException {
-        JoinTicket ticket = journal.joinTicket();
+        boolean replaced = new MemberReplacer(session, machine, journal)
+                .replace(
+                        content(journal.joinTicket(), source, expectations),
+                        database -> question.ask(check(database, saved)));
+        return replaced ? Optional.of(journal) : Optional.empty();
+    }
+
+    Content content(JoinTicket ticket, SnapshotSource source, Expectations expectations) {
         var acceptance = new Acceptance(
                 expectations,
                 TrailerPolicy.REQUIRED,
                 Acceptance.EmptyKeyspace.REFUSED,
                 machine.etcd().version());
-        var content = new Content.FromSnapshot(
+        return new Content.FromSnapshot(
                 source, ticket.planFor(machine.self()), acceptance, OptionalLong.of(ticket.bump()));
-        boolean replaced = new MemberReplacer(session, machine, journal).replace(content, database -> {
-            List<String> checked = new ArrayList<>();
-            try (var snapshot = new StagedSnapshot(database, machine.etcd().root())) {
-                checked.addAll(snapshot.requireFit(saved));
-                snapshot.unfinishedRestores().ifPresent(checked::add);
-                if (machine.kind() == Machine.Kind.NEW_ADDRESS) {
-                    new EmptyMachine(session).prepareInit(machine, snapshot);
-                }
-            }
-            return question.ask(checked);
-        });
-        return replaced ? Optional.of(journal) : Optional.empty();
     }
 
-    private void refuseIfOthersServe(boolean hasStoppedItself) throws CommandFailedException {
+    /** Refuses a staged database that does not fit this node, and returns the plan's lines on that. */
+    List<String> check(Path database, Optional<NodeRoot> saved)
+            throws IOException, CommandFailedException, InterruptedException {
+        try (var snapshot = new StagedSnapshot(database, machine.etcd().root())) {
+            List<String> checked = new ArrayList<>(snapshot.requireFit(saved));
+            snapshot.unfinishedRestores().ifPresent(checked::add);
+            if (machine.kind() == Machine.Kind.NEW_ADDRESS) {
+                new EmptyMachine(session).prepareInit(machine, snapshot);
+            }
+            return checked;
+        }
+    }
+
+    void refuseIfOthersServe(boolean hasStoppedItself) throws CommandFailedException {
         Optional<JoinTicket> offered = cluster.offered();
         if (offered.isPresent()) {
             throw Refusals.refused(
@@ -216,7 +234,7 @@ record SnapshotRestore(
     }
 
     /** Returns the members with this node first. */
-    private List<Peer> newMembers() throws CommandFailedException {
+    List<Peer> newMembers() throws CommandFailedException {
         List<Peer> members = cluster.members();
         boolean isAlone =
                 request.onlyThisNode() || machine.kind() == Machine.Kind.NEW_ADDRESS || lacksFilesForQuorum(members);
@@ -289,9 +307,10 @@ record SnapshotRestore(
                         + (age.toHours() == 0 ? "" : age.toHours() + " h ") + age.toMinutesPart()
                         + " min ago, at revision " + revision + ". Later writes are lost" + count + ".",
                 "Now: " + cluster.describe() + "."));
-        cluster.newerThan(revision)
-                .ifPresent(
-                        member -> plan.add("The newer data of " + member.peer().name() + " is saved first."));
+        var own = new OwnData(machine, cluster);
+        plan.addAll(own.faults());
+        describeSaving(revision).ifPresent(plan::add);
+        plan.addAll(own.newerThan(choice, backups.rollForward(request.command(session.root()), request)));
         plan.addAll(BackupSource.warnings(selected));
         Optional<String> version =
                 StaticPod.find(machine.etcd().root(), StaticPod.API_SERVER).flatMap(StaticPod::tag);
@@ -303,7 +322,7 @@ record SnapshotRestore(
         return plan;
     }
 
-    private List<String> describe(JoinTicket ticket) {
+    List<String> describe(JoinTicket ticket) {
         List<String> plan = new ArrayList<>(machine.plan());
         List<Peer> others = ticket.members().subList(1, ticket.members().size());
         List<Peer> left = cluster.members().stream()
@@ -321,8 +340,8 @@ record SnapshotRestore(
     }
 
     /** The age stands in for the revisions of an earlier restore that left no backup: no etcd averages 1,000 writes a second. */
-    static long bumpedRevision(long highest, CatalogueEntry entry) {
-        return highest + BUMP + age(entry.time()).toMillis();
+    static long bumpedRevision(long highest, Instant written) {
+        return highest + BUMP + age(written).toMillis();
     }
 
     private static Duration age(Instant time) {

@@ -166,7 +166,9 @@ class NodeRefusalsIT {
                 none,
                 replaced,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                false,
+                false);
     }
 
     private void write(String file, String text) throws IOException {

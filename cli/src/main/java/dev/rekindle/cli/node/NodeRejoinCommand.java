@@ -1,5 +1,6 @@
 package dev.rekindle.cli.node;
 
+import dev.rekindle.cli.snapshot.RollForwardFlags;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
@@ -38,7 +39,7 @@ final class NodeRejoinCommand implements Subcommand {
 
     @Override
     public void run(Console console) throws Exception {
-        NodeRequest request = source.request(Optional.empty(), false, replaced, Optional.empty(), Optional.empty());
+        NodeRequest request = source.request(Optional.empty(), false, replaced, Optional.empty(), Optional.empty(), new RollForwardFlags());
         options.run(console, false, commands -> commands.rejoin(request));
     }
 }

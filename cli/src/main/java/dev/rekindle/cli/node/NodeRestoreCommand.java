@@ -1,5 +1,6 @@
 package dev.rekindle.cli.node;
 
+import dev.rekindle.cli.snapshot.RollForwardFlags;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
@@ -40,6 +41,9 @@ final class NodeRestoreCommand implements Subcommand {
 
     @Mixin
     private final PointFlags at = new PointFlags();
+
+    @Mixin
+    private final RollForwardFlags own = new RollForwardFlags();
 
     @Option(
             names = "--join",
@@ -84,18 +88,19 @@ final class NodeRestoreCommand implements Subcommand {
         Optional<TypedPoint> before = TypedPoint.parseTime("--before", at.before(), console)
                 .map(time ->
                         new TypedPoint(at.before(), Optional.of(time.toString()), Optional.empty(), Optional.empty()));
-        boolean selects = latest || before.isPresent() || point.isPresent();
+        own.check(point, at.before());
+        boolean selects = latest || own.isGiven() || before.isPresent() || point.isPresent();
         if (join.isPresent() && (selects || onlyThisNode)) {
             throw ErrorReport.usage(
-                            "--join cannot be combined with --latest, --before, --at or --only-this-node",
+                            "--join cannot be combined with --latest, --before, --at, --roll-forward or --only-this-node",
                             "run the command as the first node has printed it")
                     .asException();
         }
         Optional<NodeRequest> request = selects || join.isPresent() || source.namesBackup()
-                ? Optional.of(source.request(join, onlyThisNode, Optional.empty(), point, before))
+                ? Optional.of(source.request(join, onlyThisNode, Optional.empty(), point, before, own))
                 : Optional.empty();
         if (request.isEmpty() && onlyThisNode) {
-            throw ErrorReport.usage("--only-this-node names no backup", "add --latest or --from")
+            throw ErrorReport.usage("--only-this-node names no backup", "add --latest, --from or --roll-forward")
                     .asException();
         }
         options.run(console, rollBack, commands -> commands.restore(request, distribution, directory));

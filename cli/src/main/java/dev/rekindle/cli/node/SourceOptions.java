@@ -1,5 +1,6 @@
 package dev.rekindle.cli.node;
 
+import dev.rekindle.cli.snapshot.RollForwardFlags;
 import dev.rekindle.cli.terminal.PathConverter;
 import dev.rekindle.node.NodeRequest;
 import dev.rekindle.objectstore.url.StoreUrl;
@@ -49,7 +50,8 @@ final class SourceOptions {
             boolean onlyThisNode,
             Optional<String> replaced,
             Optional<TypedPoint> point,
-            Optional<TypedPoint> before)
+            Optional<TypedPoint> before,
+            RollForwardFlags own)
             throws CommandFailedException {
         if (name.filter(text -> !text.matches("[a-z0-9]([-a-z0-9.]*[a-z0-9])?")).isPresent()) {
             throw ErrorReport.usage("--name is not the name of a Node", "use lower-case letters, digits, '-' and '.'")
@@ -72,7 +74,9 @@ final class SourceOptions {
                 address,
                 replaced,
                 point,
-                before);
+                before,
+                own.isGiven(),
+                own.allowsUnconfirmed());
     }
 
     /** A journal stores it, so a path becomes an absolute URL. */

@@ -100,7 +100,7 @@ public record RestorePaths(Path dataDir, Optional<Path> walDir, String token, Wo
             return dir.resolve(RestoredWal.FILE_NAME);
         }
 
-        Path archive() {
+        public Path archive() {
             return work().archive(token);
         }
 
