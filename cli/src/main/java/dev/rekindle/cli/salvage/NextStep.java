@@ -39,7 +39,8 @@ record NextStep(String advice, String command) {
             default -> {
                 if (node.isPresent() && outcome.isPresent()) {
                     yield new NextStep(
-                            others.isEmpty() ? "" : others + "; the command checks that first, and then names rekindle node rejoin.",
+                            others.isEmpty() ? "" : others + "; the command checks that first, and then names rekindle node rejoin."
+                                    + " If the others are gone for good, add --only-this-node.",
                             "rekindle node restore --roll-forward" + backups + node.get());
                 }
                 String rejoin = others.isEmpty() ? "" : others + ": etcdctl member remove, member add, and a start with an empty directory. Otherwise add the others' directories to the command. ";
