@@ -82,8 +82,34 @@ class KubeadmIT {
         cluster.assertOriginalObjects("m1");
     }
 
-    @ParameterizedTest
+    @Test
     @Order(3)
+    void keepsASecretThatIsOnlyInTheWal() {
+        cluster.run("m1", page("Back up", 0) + " --name before-the-secret");
+        cluster.run("m1", "kubectl create secret generic later --from-literal=word=rekindled");
+        // The kubelet restarts etcd, which fails on its db each time.
+        cluster.run("m1", """
+                db=/var/lib/etcd/member/snap/db
+                pkill -STOP -x etcd
+                shred --iterations=0 --zero --exact "$db"
+                pkill -KILL -x etcd
+                cmp -n "$(stat -c %s "$db")" "$db" /dev/zero
+                """);
+        assertThat(cluster.run("m1", RESTORE + " --dry-run").err())
+                .contains("This node's db is damaged", "disk holds up to", "rekindle node restore --roll-forward");
+
+        CommandResult restore = cluster.run("m1", answering("yes", page("Keep the newest writes", 0)));
+
+        assertThat(restore.err()).contains("The result is exact up to revision", "before-the-secret");
+        assertThat(cluster.run("m1", "kubectl get secret later -o 'jsonpath={.data.word}' | base64 -d")
+                        .out())
+                .isEqualTo("rekindled");
+        cluster.run("m1", "kubectl delete secret later");
+        restored("db zeroed", restore);
+    }
+
+    @ParameterizedTest
+    @Order(4)
     @CsvSource(delimiter = '|', textBlock = """
             pki/ca.crt             | cp /etc/kubernetes/pki/front-proxy-ca.crt "$file"                   | ForeignCa
             encryption/config.yaml | sed -i s/key1/key2/ "$file"                                         | EncryptionKeyMissing
@@ -105,7 +131,7 @@ class KubeadmIT {
     }
 
     @ParameterizedTest
-    @Order(4)
+    @Order(5)
     @CsvSource({"stopping the control plane, true", "starting etcd, false"})
     void goesOnOrBackAfterAPowerCut(String step, boolean isUndone) {
         cluster.run("m1", page("Back up", 0) + "; kubectl create configmap later");
@@ -120,7 +146,7 @@ class KubeadmIT {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void tellsAnUndoFromLostData() {
         String end = "rekindle node restore --at end";
@@ -176,7 +202,7 @@ class KubeadmIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void restoresByHand() {
         String backup = cluster.run("m1", page("Back up", 0) + " -o json")
                 .json()
@@ -197,7 +223,7 @@ class KubeadmIT {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void rebuildsAnEmptyMachineAtTheOldAndAtANewAddress() {
         cluster.backUpToBucket("m1");
         for (String machine : List.of("m1", "m4")) {
