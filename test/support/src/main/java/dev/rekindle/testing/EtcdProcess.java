@@ -195,8 +195,8 @@ public final class EtcdProcess implements AutoCloseable {
         return awaitReady();
     }
 
-    /** Restarts without waiting. */
-    void relaunch() {
+    /** Restarts without waiting, for a member that needs its peers. */
+    public void relaunch() {
         if (process.isAlive()) {
             stop();
         }

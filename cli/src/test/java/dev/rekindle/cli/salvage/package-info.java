@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.cli.salvage;
+
+import org.jspecify.annotations.NullMarked;
