@@ -65,6 +65,9 @@ public final class Applier {
     public Result apply(long index, Proposal proposal) throws IOException {
         dispute = Optional.empty();
         Request request = proposal.request();
+        if (isBefore(V3_6) && request.flatten().anyMatch(this::namesForgettableLease)) {
+            dispute = Optional.of("about a lease with an ID that some releases of etcd " + version + " forget at a restart");
+        }
         if (passesAlarms(request) && isPermitted(proposal)) {
             switch (request) {
                 case Request.Put _, Request.Delete _, Request.Txn _ -> write(request, index);
@@ -92,6 +95,17 @@ public final class Applier {
             }
         }
         return new Result(keys.commit(), dispute);
+    }
+
+    /** Older releases load only the leases from 0 to below the highest ID, though a client may choose any. */
+    private boolean namesForgettableLease(Request request) {
+        long lease = switch (request) {
+            case Request.Put put -> put.lease();
+            case Request.Grant grant -> grant.lease();
+            case Request.Revoke revoke -> revoke.lease();
+            default -> 0;
+        };
+        return (lease < 0 || lease == Long.MAX_VALUE) && keys.hasLease(lease);
     }
 
     /** Notes that patch releases differ, and guesses: the log has only the minor version. */
