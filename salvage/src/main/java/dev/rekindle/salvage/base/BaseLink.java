@@ -28,6 +28,9 @@ public record BaseLink(Optional<String> refusal, Optional<String> doubt, boolean
     /** So many requests in a row hardly all fail. */
     private static final int MAX_UNEXPLAINED = 1000;
 
+    /** One write proves little, because clients repeat themselves. Reading the whole log again would take too long. */
+    private static final int MAX_MATCHED = 1000;
+
     private static final String OTHER_HISTORY = ", so it is of another etcd or from before a restore";
 
     /**
@@ -109,27 +112,39 @@ public record BaseLink(Optional<String> refusal, Optional<String> doubt, boolean
                 || !base.file().alarms().isEmpty();
         long expected = base.file().revision();
         boolean endsWithLastEntry = false;
+        boolean foundPut = false;
+        // A request that failed may look like the one that wrote a row, which is then left over.
+        boolean inStep = true;
+        int matched = 0;
         int unexplained = 0;
         Optional<Proposal> newest = Optional.empty();
-        for (long index = base.index(); log.has(index); index--) {
+        long index = base.index();
+        for (; log.has(index) && !(foundPut && Math.max(matched, unexplained) >= MAX_MATCHED); index--) {
             Proposal proposal = Proposal.of(log.entry(index));
             Request request = proposal.request();
             newest = newest.or(() -> Optional.of(proposal).filter(each -> each.id() != 0));
+            boolean cannotFail = !guarded && isPlainPut(request);
             if (rows.revision() > restoredRevision(origin) && rows.mayBeOf(request)) {
                 endsWithLastEntry |= index == base.index();
-                if (rows.hasPut()) {
-                    return new BaseLink(Optional.empty(), takenEarlier(base, newest), endsWithLastEntry);
-                }
+                foundPut |= rows.hasPut();
+                inStep &= cannotFail || !rows.hasPut();
+                matched++;
                 expected--;
                 rows.previous();
             } else if (request.mayWrite()) {
                 boolean hasAllRows = rows.revision() == expected || expected == 1;
-                if (hasAllRows && ((!guarded && isPlainPut(request)) || ++unexplained > MAX_UNEXPLAINED)) {
+                unexplained += hasAllRows || foundPut || unexplained == 0 ? 1 : 0;
+                if (hasAllRows && ((inStep && cannotFail) || (!foundPut && unexplained > MAX_UNEXPLAINED))) {
                     return refused("it lacks the write of entry " + index + OTHER_HISTORY);
                 }
-                unexplained = Math.max(unexplained, 1);
             }
             guarded |= request instanceof Request.AuthChange || request instanceof Request.AlarmChange;
+        }
+        if (index == 0 && base.kind() == Base.Kind.BACKUP && log.startsEmpty() && rows.revision() > 0) {
+            return refused("no entry has written its revision " + rows.revision() + OTHER_HISTORY);
+        }
+        if (foundPut) {
+            return new BaseLink(Optional.empty(), takenEarlier(base, newest), endsWithLastEntry);
         }
         Optional<String> earlier = takenEarlier(base, newest);
         if (earlier.isPresent()) {
