@@ -146,6 +146,10 @@ public record BaseLink(Optional<String> refusal, Optional<String> doubt, boolean
         if (foundPut) {
             return new BaseLink(Optional.empty(), takenEarlier(base, newest), endsWithLastEntry);
         }
+        // Until the first write, a restored etcd 3.4 stores the index of the restore, and those entries have no ID.
+        for (long next = base.index() + 1; index == 0 && newest.isEmpty() && log.has(next); next++) {
+            newest = Optional.of(Proposal.of(log.entry(next))).filter(each -> each.id() != 0);
+        }
         Optional<String> earlier = takenEarlier(base, newest);
         if (earlier.isPresent()) {
             return refused(earlier.get());
