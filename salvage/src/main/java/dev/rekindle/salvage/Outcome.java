@@ -70,6 +70,10 @@ public record Outcome(
         return doubts.stream().allMatch(doubt -> doubt.kind() == Doubt.Kind.UNCOMMITTED);
     }
 
+    boolean doubtsBase() {
+        return doubts.stream().anyMatch(doubt -> doubt.kind() == Doubt.Kind.BASE);
+    }
+
     boolean isContradicted() {
         return doubts.stream().anyMatch(doubt -> doubt.kind() == Doubt.Kind.CONTRADICTED);
     }

@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Applies the log to one base, and notes each doubt. It never crosses a hole. */
@@ -39,8 +41,8 @@ final class RollForward {
     private Optional<DatabaseComparison> comparison = Optional.empty();
     private long index;
 
-    /** Whether each request that has changed keys so far needed a lease. */
-    private boolean onlyLeasedPuts = true;
+    /** The leases that the first request which has changed keys needed. */
+    private Set<Long> firstLeases = Set.of();
 
     /** Reads the base's rows. The caller closes base and spool. */
     RollForward(Base base, Survivors survivors, Optional<RowSpool> spool) throws IOException {
@@ -123,13 +125,18 @@ final class RollForward {
         }
         long before = applier.revision();
         checkCommitted(entry, proposal.request());
+        checkRepeated(entry, proposal.request());
         Optional<String> surprise = surprise(entry, proposal.request());
         Applier.Result result = applier.apply(++index, proposal);
         surprise.or(result::dispute)
                 .ifPresent(text -> doubt(Outcome.Doubt.Kind.REQUEST, before, "entry " + index + " is " + text));
         if (result.changes().isPresent()) {
-            onlyLeasedPuts = onlyLeasedPuts
-                    && proposal.request().flatten().anyMatch(each -> each instanceof Request.Put put && put.lease() != 0);
+            if (before == base.file().revision()) {
+                firstLeases = proposal.request()
+                        .flatten()
+                        .flatMap(each -> each instanceof Request.Put put ? Stream.of(put.lease()) : Stream.of())
+                        .collect(Collectors.toSet());
+            }
             if (spool.isPresent()) {
                 spool.get().add(result.changes().get());
             }
@@ -166,10 +173,22 @@ final class RollForward {
             return Optional.of("about a later revision, so this etcd may not have started empty")
                     .filter(_ -> applier.isAhead(request));
         }
-        // etcd 3.4 stores its index only with a change of keys, so a base may also have the next few entries.
-        boolean mayMatter = request instanceof Request.Grant ? onlyLeasedPuts : index > base.index();
-        return Optional.of("perhaps in the base already, and requests before it may then have failed")
-                .filter(_ -> base.term() == 0 && mayMatter && applier.isRepeated(request));
+        return Optional.empty();
+    }
+
+    /**
+     * etcd 3.4 stores its index only with a change of keys, so a base may also have the next few entries. A write that
+     * they have made possible was refused, and would now succeed. That concerns everything after the base.
+     */
+    private void checkRepeated(RaftEntry entry, Request request) {
+        boolean mayMatter =
+                request instanceof Request.Grant grant ? firstLeases.contains(grant.lease()) : index > base.index();
+        if (base.kind() != Base.Kind.EMPTY && base.term() == 0 && mayMatter && applier.isRepeated(request)) {
+            doubt(
+                    Outcome.Doubt.Kind.BASE,
+                    base.file().revision(),
+                    "entry " + entry.index() + " is perhaps in the base already, and requests before it may then have failed");
+        }
     }
 
     private Optional<String> missingEnd() {

@@ -63,7 +63,8 @@ public final class Salvage implements Closeable {
     private static final Comparator<Outcome> QUALITY = Comparator.comparing((Outcome each) -> !each.isContradicted())
             .thenComparing(Outcome::isComplete)
             .thenComparingLong(each -> each.isComplete() ? 0 : each.index())
-            .thenComparingLong(Outcome::exactRevision);
+            .thenComparingLong(Outcome::exactRevision)
+            .thenComparing(Outcome::isReplayedExactly);
 
     private final Survivors survivors;
     private final Options options;
@@ -128,7 +129,7 @@ public final class Salvage implements Closeable {
         return outcome()
                 .map(have -> have.isContradicted()
                         || (!have.isComplete() && survivors.log().reach(index) > have.index())
-                        || (kind == Base.Kind.EMPTY && have.exactRevision() == 0))
+                        || (kind == Base.Kind.EMPTY && have.doubtsBase()))
                 .orElse(true);
     }
 

@@ -217,7 +217,7 @@ public final class Applier {
     /** Returns whether a request has nothing left to do, and so may be in the base already. */
     public boolean isRepeated(Request request) {
         return switch (request) {
-            case Request.Grant grant -> !keys.keysOf(grant.lease()).isEmpty();
+            case Request.Grant grant -> keys.hasLease(grant.lease());
             case Request.AlarmChange change -> !change.raises() && !alarms.contains(change.alarm());
             default -> false;
         };
