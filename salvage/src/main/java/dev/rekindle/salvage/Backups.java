@@ -21,9 +21,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The backups that may serve as a base. None is read before it is needed. */
-public record Backups(List<Backup> newestFirst, Optional<Source> source) {
-    public static final Backups NONE = new Backups(List.of(), Optional.empty());
+/**
+ * The backups that may serve as a base. None is read before it is needed.
+ *
+ * @param unusable those that are incomplete, or lack a trusted signature
+ */
+public record Backups(List<Backup> newestFirst, List<CatalogueEntry> unusable, Optional<Source> source) {
+    public static final Backups NONE = new Backups(List.of(), List.of(), Optional.empty());
 
     /** Verifies a backup and opens it. */
     public interface Opener {
@@ -39,9 +43,10 @@ public record Backups(List<Backup> newestFirst, Optional<Source> source) {
             SelectedSnapshot named = source.select(Selector.LATEST, Set.of(), new IncrementFlags().choice(), true);
             String name = named.chosen().isPresent() ? source.place().toString() : named.describe();
             return new Backups(
-                    List.of(new Backup(name, named.chosen().map(Chosen::manifest), () -> named.open(scratch))), Optional.empty());
+                    List.of(new Backup(name, named.chosen().map(Chosen::manifest), () -> named.open(scratch))), List.of(), Optional.empty());
         }
         var backups = new ArrayList<Backup>();
+        var unusable = new ArrayList<CatalogueEntry>();
         for (CatalogueEntry entry : source.repository().catalogue().entries()) {
             // The WAL itself shows whether a backup is of its history, so one without a quorum serves too.
             if (entry.restorable()) {
@@ -49,9 +54,11 @@ public record Backups(List<Backup> newestFirst, Optional<Source> source) {
                         source.root().resolve(entry.key().value()).toString(),
                         entry.state().readManifest(),
                         () -> source.select(new Selector.Named(entry.key()), Set.of()).open(scratch)));
+            } else if (entry.manifest().isPresent()) {
+                unusable.add(entry);
             }
         }
-        return new Backups(backups, Optional.of(source));
+        return new Backups(backups, unusable, Optional.of(source));
     }
 
     /** Says how to restore the newest stored state of this cluster, if it is later than a revision. */

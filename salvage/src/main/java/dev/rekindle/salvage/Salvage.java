@@ -154,6 +154,7 @@ public final class Salvage implements Closeable {
             }
             refusal.ifPresent(why -> passOver(backup.name(), why));
         }
+        options.backups().unusable().forEach(entry -> passOver(entry.key().value(), entry.explanation()));
     }
 
     private static OptionalLong indexOf(Backups.Backup backup) {
