@@ -86,8 +86,9 @@ record ClusterScene(
             clients.connect(others);
             clients.backUp(root.resolve("store"));
             clients.connect(all);
-            load.run(40);
             clients.putMany("/0/before", 3);
+            load.run(40);
+            clients.put("/0/last", "");
             var bursts = new ArrayList<>(List.of(capture(clients, all, root)));
 
             others.forEach(EtcdProcess::kill);
@@ -116,6 +117,7 @@ record ClusterScene(
             clients.putMany("/0/caught-up", 3);
             clients.connect(all.reversed());
             Path laterBackup = clients.snapshot(root.resolve("later.db"));
+            clients.put("/0/later", "");
             load.run(30);
             Moment afterSnapshot = capture(clients, all, root);
 

@@ -34,10 +34,17 @@ record Contents(
         Map<Long, Long> leases,
         List<String> auth,
         int alarms) {
+    private static final int DELETION_KEY_BYTES = 18;
 
     static Contents of(Path database) throws IOException {
         try (BboltFile file = BboltFile.open(database)) {
             Map<String, String> stored = bucket(file, "key");
+            String finished = bucket(file, "meta").get("finishedCompactRev");
+            long compacted = finished == null ? 0 : number(finished);
+            if (bucket(file, "cluster").getOrDefault("clusterVersion", "").startsWith("3.4")) {
+                // 3.4.13 drops a deletion at the compaction revision, and later 3.4 releases keep it. No read shows it.
+                stored.keySet().removeIf(key -> number(key) == compacted && key.length() == DELETION_KEY_BYTES);
+            }
             var rows = new ArrayList<History.Row>();
             stored.forEach((key, value) -> {
                 Proto kv = Proto.of(value);
@@ -46,11 +53,10 @@ record Contents(
             var leases = new TreeMap<Long, Long>();
             bucket(file, "lease")
                     .forEach((id, lease) -> leases.put(number(id), Proto.of(lease).number(2)));
-            String compacted = bucket(file, "meta").get("finishedCompactRev");
             return new Contents(
                     rows,
                     stored,
-                    compacted == null ? 0 : number(compacted),
+                    compacted,
                     leases,
                     auth(file),
                     bucket(file, "alarm").size());

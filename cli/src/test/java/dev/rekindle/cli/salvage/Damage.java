@@ -46,6 +46,11 @@ enum Damage {
         return compareTo(LAST_RECORD_TORN) <= 0;
     }
 
+    /** Without it, nothing tells whether the db has the last writes. */
+    boolean leavesEndOfWal() {
+        return this != WAL_END_LOST && this != WAL_MISSING;
+    }
+
     Path copyOf(Scene scene, Path scratch) throws IOException {
         Path dataDir = scene.copy(scratch);
         if (this == DATABASE_OLD) {

@@ -73,7 +73,7 @@ class DiagnoseIT {
         assertThat(String.join(" ", SalvageRun.kinds(diagnosis))).as("%s", diagnosis).isEqualTo(damage.finding);
         assertThat(diagnosis.exit()).isEqualTo(damage.isHarmless() ? 0 : 20);
         result.assertIs(damage.base.equals("backup") ? "exact" : "unconfirmed", damage.base)
-                .assertHas(scene.truth())
+                .assertHas(scene.truth(), damage.leavesEndOfWal())
                 .assertTrueTo(scene.history());
         if (damage.isHarmless()) {
             try (EtcdProcess etcd = scene.etcdOn(data).start()) {
@@ -87,7 +87,7 @@ class DiagnoseIT {
                         .as("%s of %s", field, diagnosis)
                         .isEqualTo(result.json().path(field));
             }
-            runNext(diagnosis).assertHas(scene.truth());
+            runNext(diagnosis).assertHas(scene.truth(), damage.leavesEndOfWal());
         }
     }
 
@@ -104,7 +104,7 @@ class DiagnoseIT {
         boolean wholeWal = damage.isHarmless() || damage.finding.startsWith("Database");
         SalvageRun.of(scratch, data)
                 .assertIs(wholeWal ? "exact" : "unconfirmed", wholeWal ? "empty" : "database")
-                .assertHas(scene.truth());
+                .assertHas(scene.truth(), damage.leavesEndOfWal());
     }
 
     @ParameterizedTest

@@ -16,7 +16,7 @@ final class RandomLoad {
     private static final List<String> ROLES = List.of("alice", "bob", "extra");
 
     /** Few and fixed, so that requests meet a lease before its grant, and after its revocation. */
-    private static final List<Long> LEASES = List.of(1L, 2L, 3L, 300L, 1L << 40, Long.MAX_VALUE);
+    private static final List<Long> LEASES = List.of(1L, 2L, 3L, 300L, 1L << 40, Long.MAX_VALUE - 1);
 
     private final Clients clients;
     private final Random random;

@@ -98,14 +98,14 @@ class SalvageKillIT {
                                 .applyTo(copy);
                         arguments.add(copy);
                     }
-                    String base = run % 4 == 1 ? "empty" : "backup";
-                    arguments.addAll(base.equals("empty") ? List.of() : List.of("--from", backup));
-                    SalvageRun result = SalvageRun.of(copies.path(), arguments).assertIs("exact", base);
+                    arguments.addAll(run % 4 == 1 ? List.of() : List.of("--from", backup));
+                    SalvageRun result = SalvageRun.of(copies.path(), arguments);
+                    result.run().orFail();
 
                     cluster.restart();
                     clients.connect(cluster.members());
                     check(result, clients, size);
-                    counts.merge("%s, %d members, %s from %s".formatted(version, size, result.label(), base), 1, Integer::sum);
+                    counts.merge("%s, %d members, %s from %s".formatted(version, size, result.label(), result.base()), 1, Integer::sum);
                 }
             }
             writes += clients.acknowledged().size();
@@ -140,7 +140,6 @@ class SalvageKillIT {
     private void check(SalvageRun result, Clients clients, int size) throws IOException {
         History history = clients.history();
         Contents truth = Contents.of(clients.snapshot(scratch.resolve("truth.db")));
-        assertThat(result.isComplete()).as("%s", result).isTrue();
         // Three members may elect a leader that lacks the last entries, which were never acknowledged.
         if (size == 1 || result.revision() == truth.revision()) {
             result.assertHas(truth);

@@ -40,6 +40,7 @@ class SalvageLongWalIT {
                 load.run(60);
                 clients.put("/in/" + files, "");
                 backups.add(clients.snapshot(scratch.resolve("in" + files + ".db")));
+                clients.put("/in/" + files, "");
                 load.run(files == 3 ? 220 : 20);
             }
             History history = clients.history();

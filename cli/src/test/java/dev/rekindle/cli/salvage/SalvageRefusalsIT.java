@@ -48,7 +48,7 @@ class SalvageRefusalsIT {
             SalvageRun result = SalvageRun.of(scratch, data, "--from", backup);
 
             result.assertIs("exact", "empty").assertHas(scene.truth());
-            assertThat(result.notes()).contains("cluster");
+            assertThat(result.notes()).containsAnyOf("is of cluster", "of another etcd");
         }
         SalvageRun nothing = SalvageRun.of(scratch, other.copyWithoutDatabase(scratch), "--from", scene.store());
         assertThat(nothing.run().exit()).isEqualTo(20);
@@ -85,12 +85,14 @@ class SalvageRefusalsIT {
                 History history = clients.history();
                 Contents truth = Contents.of(clients.snapshot(scratch.resolve("truth.db")));
                 Path data = DataDirs.copy(restored, scratch.resolve("data"));
+                Path lost = DataDirs.withoutDatabase(restored, scratch.resolve("lost"));
 
                 for (Path backup : List.of(source, later, store)) {
                     SalvageRun result = SalvageRun.of(scratch, data, "--from", backup);
 
                     result.assertTrueTo(history).assertHas(truth).assertIs("unconfirmed", "database");
-                    assertThat(result.json().path("notes")).isNotEmpty();
+                    assertThat(result.notes()).as("%s", result).contains("passed over");
+                    SalvageRun.of(scratch, lost, "--from", backup).assertTrueTo(history);
                 }
             }
         }

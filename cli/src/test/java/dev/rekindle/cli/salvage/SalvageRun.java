@@ -109,8 +109,12 @@ record SalvageRun(CommandLineRun run, Path file) {
 
     /** Asserts that the result reaches the log's end, and is what etcd stored. */
     SalvageRun assertHas(Contents expected) throws IOException {
+        return assertHas(expected, true);
+    }
+
+    SalvageRun assertHas(Contents expected, boolean complete) throws IOException {
         Contents actual = contents();
-        assertThat(isComplete()).as("%s", run).isTrue();
+        assertThat(isComplete()).as("%s", run).isEqualTo(complete);
         explained(() -> actual.assertSameAs(expected));
         return this;
     }

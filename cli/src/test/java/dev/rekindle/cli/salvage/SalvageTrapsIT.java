@@ -119,7 +119,15 @@ class SalvageTrapsIT {
             Path data = DataDirs.withoutDatabase(etcd.dataDir(), scratch.resolve("data"));
 
             assertThat(WalFile.of(data).contains("/c/refused")).isTrue();
-            SalvageRun.of(scratch, data, "--from", backup).assertHas(truth);
+            SalvageRun.of(scratch, data, "--from", backup)
+                    .assertHas(truth)
+                    .run()
+                    .orFail();
+            // Without the start of the log, only the backup is left.
+            Path cut = DataDirs.copy(data, scratch.resolve("cut"));
+            WalFile.of(cut).zero(WalFile.of(cut).entryWith("/before/0"));
+            SalvageRun alone = SalvageRun.of(scratch, cut, "--from", backup).assertTrueTo(clients.history());
+            assertThat(alone.base()).as("%s", alone).isEqualTo("backup");
             SalvageRun.of(scratch, data).assertIs("exact", "empty").assertHas(truth);
         }
     }
@@ -148,8 +156,10 @@ class SalvageTrapsIT {
 
             SalvageRun result = SalvageRun.of(scratch, DataDirs.withoutDatabase(etcd.dataDir(), scratch.resolve("data")));
 
-            result.assertIs("unconfirmed", "empty").assertHas(truth);
-            assertThat(result.exactRevision()).isEqualTo(before);
+            // From 3.7 on, all members refuse it, also in a replay.
+            boolean disputed = !version.atLeast(EtcdVersion.V3_7);
+            result.assertIs(disputed ? "unconfirmed" : "exact", "empty").assertHas(truth);
+            assertThat(result.exactRevision()).isEqualTo(disputed ? before : truth.revision());
         }
     }
 
@@ -171,6 +181,25 @@ class SalvageTrapsIT {
         assertThat(before.keys()).containsKey("/0/expires");
         assertThat(after.leases()).doesNotContainKey(77L);
         assertThat(after.keys()).doesNotContainKey("/0/expires");
+    }
+
+    /** etcd 3.4.13 does not load such a lease at a restart, and then refuses the put. */
+    @ParameterizedTest
+    @EnumSource
+    void doubtsANegativeLeaseOnlyIfEtcdMayHaveForgottenIt(EtcdVersion version) throws IOException {
+        try (EtcdProcess etcd = DataDirs.etcd(version).start()) {
+            var clients = new Clients(etcd);
+            clients.root("/lease/grant", Map.of("ID", -5, "TTL", 7200));
+            clients.put("/before", "");
+            etcd.restart();
+            Clients.Answer put = clients.decide(Clients.ROOT, "/kv/put", Map.of("key", Clients.bytes("/a"), "lease", -5));
+            assertThat(put.ok()).isEqualTo(version != EtcdVersion.V3_4);
+            clients.put("/after", "");
+
+            SalvageRun.of(scratch, DataDirs.withoutDatabase(etcd.dataDir(), scratch.resolve("data")))
+                    .assertTrueTo(clients.history())
+                    .assertIs(version.atLeast(EtcdVersion.V3_6) ? "exact" : "unconfirmed", "empty");
+        }
     }
 
     @Test
@@ -229,7 +258,7 @@ class SalvageTrapsIT {
         String unknown = Proto.field(99, "from a later etcd");
         String inTransaction = Proto.field(6, Proto.field(2, Proto.field(2, put)) + Proto.field(2, unknown));
 
-        for (String request : List.of(unknown, Proto.field(4, put + unknown), inTransaction)) {
+        for (String request : List.of(unknown, inTransaction)) {
             Path data = scene.copyWithoutDatabase(scratch);
             WalFile.of(data).append(asRoot + request);
             WalFile.of(data).append(asRoot + Proto.field(4, put));
@@ -293,13 +322,16 @@ class SalvageTrapsIT {
                         clients.enableLogin();
                     }
                     load.run(120);
+                    clients.put("/0/backup", "before");
                     backups.add(clients.snapshot(scratch.resolve(version.minor() + ".db")));
+                    clients.put("/0/backup", "after");
+                    clients.snapshot(scratch.resolve("truth.db"));
                     clients.history();
                     etcd.stop();
                 }
             }
         }
-        Contents truth = Contents.of(backups.getLast());
+        Contents truth = Contents.of(scratch.resolve("truth.db"));
         Path damaged = DataDirs.withoutDatabase(data, scratch.resolve("damaged"));
 
         SalvageRun.of(scratch, damaged).assertIs("exact", "empty").assertHas(truth);

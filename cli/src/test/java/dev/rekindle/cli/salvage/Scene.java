@@ -99,8 +99,11 @@ record Scene(
             load.run(60);
             clients.enableLogin();
             load.run(60);
+            // Between two plain puts, even a backup of 3.4 has a certain place in the log.
+            clients.put("/0/backup", "before");
             clients.backUp(root.resolve("store"));
             etcd.etcdctl().user(Clients.ROOT, clients.password(Clients.ROOT)).snapshotSave(root.resolve("plain.db"));
+            clients.put("/0/backup", "after");
             load.run(60);
             clients.put(MIDDLE, "middle");
             clients.history();
