@@ -146,7 +146,26 @@ public final class Applier {
                     + " accepts from the time of an alarm until it restarts");
             return true;
         }
+        if (writes && !permitted && isBefore(NEWEST) && isPermittedWithoutReads(proposal)) {
+            dispute = Optional.of("a transaction that was denied to its client only for a read. Other members of etcd "
+                    + version + " apply its writes, and so may a restart");
+        }
         return permitted;
+    }
+
+    /** A member that has no client to answer drops the outermost reads before it checks the permissions. */
+    private boolean isPermittedWithoutReads(Proposal proposal) {
+        if (!(proposal.request() instanceof Request.Txn txn)) {
+            return false;
+        }
+        var rest = new Request.Txn(txn.compares(), withoutReads(txn.success()), withoutReads(txn.failure()));
+        var shorter = new Proposal(proposal.id(), proposal.user(), proposal.authRevision(), rest);
+        return new Authorization(auth, keys, shorter, true).permits()
+                || new Authorization(auth, keys, shorter, false).permits();
+    }
+
+    private static List<Request> withoutReads(List<Request> operations) {
+        return operations.stream().filter(each -> !(each instanceof Request.Read)).toList();
     }
 
     private void changeAlarm(Request.AlarmChange change) {
