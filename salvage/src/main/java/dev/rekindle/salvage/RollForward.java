@@ -212,6 +212,10 @@ final class RollForward {
         if (voters.size() > 1 && !survivors.areMajorityOf(voters)) {
             notes.add("other members may have later writes; the whole WALs of " + (voters.size() / 2 + 1) + " of the "
                     + voters.size() + " voters have every acknowledged one");
+        } else if (voters.size() == 1
+                && !survivors.origin().memberIds().isEmpty()
+                && !survivors.origin().memberIds().containsAll(voters)) {
+            notes.add("the only voter may have later writes, and its WAL is not among these");
         }
     }
 
