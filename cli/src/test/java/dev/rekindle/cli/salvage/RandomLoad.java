@@ -190,7 +190,7 @@ final class RandomLoad {
                 operations.add(Map.of("request_txn", transaction(user, depth + 1)));
             } else if (dice < 7) {
                 operations.add(Map.of("request_put", put(user, free)));
-            } else if (dice < 9) {
+            } else if (dice < 9 || !free) {
                 operations.add(Map.of("request_delete_range", delete(user)));
             } else {
                 Map<String, Object> read = range(user, 2);

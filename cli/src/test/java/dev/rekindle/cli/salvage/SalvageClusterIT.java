@@ -34,13 +34,16 @@ class SalvageClusterIT {
                     .assertHas(truth);
         }
         // This log has the uncommitted entries, and then those that replace them.
-        assertThat(WalFile.of(data.get(0)).contains(ClusterScene.UNCOMMITTED)).isTrue();
+        WalFile wal = WalFile.of(data.get(0));
+        assertThat(wal.contains(ClusterScene.UNCOMMITTED)).isTrue();
+        // Without the commit index after it, only a majority shows that the last write counts.
+        wal.loseFrom(wal.entryWith("/0/burst1/2").end());
         Path copy = DataDirs.copy(data.get(0), scratch.resolve("copy"));
         for (List<Path> minority : List.of(List.of(data.get(0)), List.of(data.get(0), copy))) {
             SalvageRun result = SalvageRun.of(scratch, minority, "--from", scene.store());
-            if (minority.size() == 1 || result.exists()) {
-                result.assertIs("unconfirmed", "backup").assertHas(truth).assertTrueTo(scene.history());
-            }
+
+            result.assertIs("unconfirmed", "backup").assertHas(truth).assertTrueTo(scene.history());
+            assertThat(result.exactRevision()).isBetween(scene.newLeader().truth().revision(), truth.revision() - 1);
         }
         for (Path dataDir : scene.rejoined().dataDirs()) {
             SalvageRun.diagnose(dataDir).orFail();
@@ -138,7 +141,6 @@ class SalvageClusterIT {
 
         assertThat(alone.assertTrueTo(scene.history()).isComplete()).as("%s", alone).isFalse();
         SalvageRun.of(scratch, data.get(0), "--from", scene.laterBackup())
-                .assertIs("unconfirmed", "backup")
                 .assertHas(truth)
                 .assertTrueTo(scene.history());
         SalvageRun.of(scratch, data.subList(0, 2), "--from", scene.store())
@@ -180,7 +182,7 @@ class SalvageClusterIT {
                         .assertIs("exact", "empty")
                         .assertHas(truth);
                 SalvageRun behind = SalvageRun.of(scratch, learner.dataDir()).assertTrueTo(clients.history());
-                assertThat(behind.label()).as("%s", behind).isEqualTo("unconfirmed");
+                assertThat(behind.notes()).as("%s", behind).contains("may have later writes");
             }
         }
     }

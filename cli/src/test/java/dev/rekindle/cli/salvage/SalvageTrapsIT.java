@@ -165,6 +165,32 @@ class SalvageTrapsIT {
 
     @ParameterizedTest
     @EnumSource
+    void doubtsAWriteThatWasDeniedOnlyForARead(EtcdVersion version) throws IOException {
+        try (EtcdProcess etcd = DataDirs.etcd(version).start()) {
+            var clients = new Clients(etcd);
+            clients.enableLogin();
+            long before = clients.put("/before", "");
+            var put = Map.of("request_put", Clients.putOf("/a/disputed", ""));
+            var read = Map.of("request_range", Map.of("key", Clients.bytes("/c/0")));
+            assertThat(clients.send(0, "alice", "/kv/txn", Map.of("success", List.of(put, read)))
+                            .message())
+                    .contains("permission denied");
+            clients.putMany("/after/", 2);
+            Contents truth = Contents.of(clients.snapshot(scratch.resolve("truth.db")));
+            etcd.kill();
+            Files.delete(etcd.database());
+
+            SalvageRun result = SalvageRun.of(scratch, etcd.dataDir()).assertHas(truth);
+
+            clients.connect(List.of(etcd.restart()));
+            boolean replayDiffers = clients.keys().containsKey("/a/disputed");
+            assertThat(replayDiffers).isEqualTo(!version.atLeast(EtcdVersion.V3_7));
+            assertThat(result.exactRevision()).as("%s", result).isEqualTo(replayDiffers ? before : truth.revision());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void expiresOnlyTheLeasesThatEtcdExpired(EtcdVersion version) throws IOException {
         Scene scene = Scene.of(version);
         long put = scene.history().rows().stream()
