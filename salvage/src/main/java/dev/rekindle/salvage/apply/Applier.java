@@ -136,7 +136,8 @@ public final class Applier {
     }
 
     private boolean isPermitted(Proposal proposal) {
-        boolean permitted = new Authorization(auth, keys, proposal, true).permits();
+        var authorization = new Authorization(auth, keys, proposal, true);
+        boolean permitted = authorization.permits();
         boolean writes = !(proposal.request() instanceof Request.Txn txn) || txn.mayWrite();
         if (writes && permitted != new Authorization(auth, keys, proposal, false).permits()) {
             return permitted != isOldRelease("a request with doubtful permissions");
@@ -145,6 +146,9 @@ public final class Applier {
             dispute = Optional.of("a request without permission, which etcd " + version
                     + " accepts from the time of an alarm until it restarts");
             return true;
+        }
+        if (writes && permitted && authorization.guessesForEmptyRange()) {
+            dispute = Optional.of("a transaction with a range that ends before it begins, which etcd may have denied");
         }
         if (writes && !permitted && isBefore(NEWEST) && isPermittedWithoutReads(proposal)) {
             dispute = Optional.of("a transaction that was denied to its client only for a read. Other members of etcd "

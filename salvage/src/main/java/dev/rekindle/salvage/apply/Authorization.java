@@ -53,7 +53,20 @@ record Authorization(AuthStore auth, Keyspace keys, Proposal proposal, boolean c
     }
 
     private boolean may(int type, KeyRange wanted) {
-        return isFresh() && (auth.isRoot(proposal.user()) || isCovered(type, wanted));
+        return isFresh() && (auth.isRoot(proposal.user()) || isCovered(type, wanted.isEmpty() ? KeyRange.of(wanted.begin()) : wanted));
+    }
+
+    /** etcd's answer for a range that ends before it begins depends on the shape of its tree of permissions. */
+    boolean guessesForEmptyRange() {
+        return auth.isEnabled()
+                && !auth.isRoot(proposal.user())
+                && proposal.request() instanceof Request.Txn outer
+                && outer.flatten().anyMatch(each -> switch (each) {
+                    case Request.Delete delete -> delete.range().isEmpty();
+                    case Request.Read read -> read.range().isEmpty();
+                    case Request.Txn txn -> txn.compares().stream().anyMatch(compare -> compare.range().isEmpty());
+                    default -> false;
+                });
     }
 
     /** Several permissions may cover a range together. */

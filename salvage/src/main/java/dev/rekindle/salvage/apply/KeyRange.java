@@ -37,6 +37,10 @@ public record KeyRange(ByteString begin, ByteString end) {
         return end.isEmpty() || ORDER.compare(end, key) > 0;
     }
 
+    boolean isEmpty() {
+        return !endsAfter(begin);
+    }
+
     boolean isOneKey() {
         return end.size() == begin.size() + 1 && end.byteAt(begin.size()) == 0 && end.startsWith(begin);
     }
