@@ -24,6 +24,9 @@ final class DatabaseComparison {
     private long firstDiffering;
     private boolean parted;
 
+    /** Whether the db has a row of another history, and does not only lack some. */
+    private boolean conflicts;
+
     /** Compares the rows of the base. */
     DatabaseComparison(Base database, Base base) throws IOException {
         this.database = database;
@@ -63,6 +66,7 @@ final class DatabaseComparison {
                 KeyValue stored = KeyValue.parse(cursor.value());
                 KeyValue expected = KeyValue.parse(row);
                 differs(revision.main(), stored.key().mismatch(expected.key()) >= 0 || stored.version() != expected.version());
+                conflicts |= parted;
             }
             more = cursor.next();
         } else if (revision.main() > compaction && revision.main() <= database.file().revision()) {
@@ -75,6 +79,7 @@ final class DatabaseComparison {
         for (; more && Revision.decode(cursor.key()).compareTo(revision) < 0; more = cursor.next()) {
             if (Revision.decode(cursor.key()).main() > compaction) {
                 differs(Revision.decode(cursor.key()).main(), true);
+                conflicts = true;
             }
         }
     }
@@ -92,7 +97,7 @@ final class DatabaseComparison {
 
     Optional<Outcome.Doubt> doubt() {
         return Optional.of(new Outcome.Doubt(
-                        Outcome.Doubt.Kind.CONTRADICTED,
+                        conflicts ? Outcome.Doubt.Kind.CONTRADICTED : Outcome.Doubt.Kind.NOT_STORED,
                         firstDiffering - 1,
                         "the last rows of " + database.name() + " are not those that the WAL gives"))
                 .filter(_ -> parted);

@@ -32,6 +32,8 @@ public record Outcome(
             REQUEST,
             /** A member's db has other rows. */
             CONTRADICTED,
+            /** A member's db lacks the last rows. It has probably lost pages, so it is no better base. */
+            NOT_STORED,
             /** Whether the cluster has committed the last entries. Each was sent by a client, and may have been acknowledged. */
             UNCOMMITTED
         }
