@@ -249,8 +249,9 @@ final class RandomLoad {
         String key = key(user);
         var range = new HashMap<String, Object>(Map.of("key", Clients.bytes(key)));
         if (oneIn(oneInIsRange)) {
-            // The second end may be before the start, and the third means all keys from the start on.
-            byte[] end = oneIn(5) ? Clients.bytes(key.substring(0, 3) + random.nextInt(4)) : Clients.end(key);
+            // An end may be before the start. A zero byte means all keys from the start on.
+            boolean anyEnd = oneIn(5) && (disputed || user.equals(Clients.ROOT));
+            byte[] end = anyEnd ? Clients.bytes(key.substring(0, 3) + random.nextInt(4)) : Clients.end(key);
             range.put("range_end", key.startsWith("/c/") && oneIn(8) ? new byte[1] : end);
         }
         return range;

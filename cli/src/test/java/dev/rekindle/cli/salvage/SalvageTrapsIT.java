@@ -19,6 +19,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -186,6 +187,32 @@ class SalvageTrapsIT {
             boolean replayDiffers = clients.keys().containsKey("/a/disputed");
             assertThat(replayDiffers).isEqualTo(!version.atLeast(EtcdVersion.V3_7));
             assertThat(result.exactRevision()).as("%s", result).isEqualTo(replayDiffers ? before : truth.revision());
+        }
+    }
+
+    /** etcd searches a tree of permissions, and for such a range the answer depends on which others there are. */
+    @ParameterizedTest
+    @EnumSource
+    void doubtsAUsersRangeThatEndsBeforeItBegins(EtcdVersion version) throws IOException {
+        try (EtcdProcess etcd = DataDirs.etcd(version).start()) {
+            var clients = new Clients(etcd);
+            clients.enableLogin();
+            long before = clients.put("/before", "");
+            var backwards = Map.of("key", Clients.bytes("/b/2"), "range_end", Clients.bytes("/b/1"));
+            var writes = List.of(
+                    Map.of("request_put", Clients.putOf("/a/disputed", "")), Map.of("request_delete_range", backwards));
+            var answers = new HashSet<Boolean>();
+            for (String key : List.of("/b/1", "/b/11", "/b/12", "/b/13", "/b/14", "/b/15")) {
+                answers.add(clients.send(0, "bob", "/kv/txn", Map.of("success", writes))
+                        .ok());
+                var permission = Map.of("permType", "WRITE", "key", Clients.bytes(key));
+                clients.root("/auth/role/grant", Map.of("name", "bob", "perm", permission));
+            }
+            assertThat(answers).containsOnly(true, false);
+
+            SalvageRun result = SalvageRun.of(scratch, DataDirs.withoutDatabase(etcd.dataDir(), scratch.resolve("data")));
+
+            assertThat(result.assertIs("unconfirmed", "empty").exactRevision()).isEqualTo(before);
         }
     }
 
