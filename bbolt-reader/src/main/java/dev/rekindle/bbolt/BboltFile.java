@@ -93,6 +93,11 @@ public final class BboltFile implements AutoCloseable {
         return size;
     }
 
+    /** Returns the bytes of the file. Closing them closes it. */
+    public PositionalSource source() {
+        return source;
+    }
+
     /** Returns the active meta. */
     public Meta meta() {
         return metas.chosen();

@@ -34,7 +34,7 @@ public record Backups(List<Backup> newestFirst, List<CatalogueEntry> unusable, O
         SnapshotFile open() throws IOException, CommandFailedException, RestoreException, InterruptedException;
     }
 
-    /** @param manifest empty for the snapshot of another tool */
+    /** One backup. The snapshot of another tool has no manifest. */
     public record Backup(String name, Optional<Manifest> manifest, Opener opener) {}
 
     /** Lists a directory of backups, or takes the one backup or snapshot that a source names. */
@@ -64,7 +64,7 @@ public record Backups(List<Backup> newestFirst, List<CatalogueEntry> unusable, O
     /** Says how to restore the newest stored state of this cluster, if it is later than a revision. */
     Optional<String> newerThan(long revision, BaseLink.Origin origin) throws IOException, CommandFailedException {
         if (source.isEmpty()) {
-            return Optional.empty();
+            return newerBackup(revision, origin);
         }
         try {
             Chosen end = source.get().repository().resolve(new Selector.At(new RestorePoint.AtEnd()), Set.of(Rule.FALL_BACK));
@@ -77,7 +77,19 @@ public record Backups(List<Backup> newestFirst, List<CatalogueEntry> unusable, O
                             ? source.get().argument(end.backup().directory()) + " --at end"
                             : source.get().argument(end.backup().key().value())));
         } catch (RefusalException _) {
-            return Optional.empty();
+            return newerBackup(revision, origin);
         }
+    }
+
+    /** Serves for a named backup, and for a directory whose history is not clear. */
+    private Optional<String> newerBackup(long revision, BaseLink.Origin origin) {
+        for (Backup backup : newestFirst) {
+            if (backup.manifest().filter(each -> BaseLink.isOfCluster(each, origin)).isPresent()) {
+                long stored = backup.manifest().orElseThrow().snapshot().bootRevision();
+                return Optional.of("a backup reaches revision " + stored + ", and so loses least: restore " + backup.name())
+                        .filter(_ -> stored > revision);
+            }
+        }
+        return Optional.empty();
     }
 }

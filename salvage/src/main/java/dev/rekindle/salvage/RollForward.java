@@ -52,6 +52,9 @@ final class RollForward {
         this.spool = spool;
         this.index = base.index();
         this.applier = new Applier(base.file(), index, log, log.reach(index));
+        if (base.kind() == Base.Kind.RESTORED) {
+            applier.clearAlarms();
+        }
     }
 
     /**
@@ -68,7 +71,8 @@ final class RollForward {
 
     /** @param witness a member's db that the result is compared with */
     Outcome run(BaseLink link, OptionalLong atRevision, Optional<Base> witness) throws IOException {
-        link.doubt().or(this::doubtOfKind).ifPresent(text -> doubt(Outcome.Doubt.Kind.BASE, 0, text));
+        Optional<String> ofKind = doubtOfKind();
+        link.doubt().or(() -> ofKind).ifPresent(text -> doubt(Outcome.Doubt.Kind.BASE, 0, text));
         if (witness.isPresent()) {
             comparison = Optional.of(new DatabaseComparison(witness.get(), base));
         }
@@ -98,11 +102,16 @@ final class RollForward {
                 notes);
     }
 
-    private Optional<String> doubtOfKind() {
+    private Optional<String> doubtOfKind() throws IOException {
         BboltFile file = base.file().bbolt();
         boolean hasChecksum = base.manifest().isPresent() || file.size() % file.meta().pageSize() != 0;
         return switch (base.kind()) {
             case EMPTY -> Optional.empty();
+            // A receipt does not tell.
+            case RESTORED ->
+                base.file().auth().users().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of("the restore of " + base.name() + " may have set a password, which is then lost");
             case BACKUP, DATABASE ->
                 Optional.of(base.name() + " has no checksums, so lost or changed rows in it can go unnoticed")
                         .filter(_ -> base.kind() == Base.Kind.DATABASE || !hasChecksum);

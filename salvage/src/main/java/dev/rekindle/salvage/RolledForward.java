@@ -2,7 +2,6 @@ package dev.rekindle.salvage;
 
 import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.repository.replay.ReplayResult;
-import dev.rekindle.salvage.base.BaseLink;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
@@ -30,7 +29,7 @@ public record RolledForward(Outcome outcome, ReplayResult result, List<String> n
                 Salvage.Purpose.WRITE, request.backups(), request.atRevision(), file.resolveSibling(""));
         try (Salvage salvage = Salvage.plan(survivors, options)) {
             Outcome outcome = salvage.require();
-            Optional<String> newer = salvage.newerSource().or(() -> newerBackup(request, outcome, survivors.origin()));
+            Optional<String> newer = salvage.newerSource();
             if (newer.isPresent()) {
                 throw refusal(
                         "NewerSourceExists",
@@ -55,19 +54,6 @@ public record RolledForward(Outcome outcome, ReplayResult result, List<String> n
                     salvage.notes(),
                     survivors.log().memberChanges().stream().anyMatch(index -> index > outcome.index()));
         }
-    }
-
-    /** A salvage asks only a directory for its newest state, and only one whose history is clear. */
-    private static Optional<String> newerBackup(Demand request, Outcome outcome, BaseLink.Origin origin) {
-        return request.backups().newestFirst().stream()
-                .filter(backup -> request.atRevision().isEmpty()
-                        && backup.manifest().filter(each -> BaseLink.isOfCluster(each, origin)).isPresent())
-                .findFirst()
-                .flatMap(backup -> backup.manifest()
-                        .map(manifest -> manifest.snapshot().bootRevision())
-                        .filter(revision -> revision > outcome.revision())
-                        .map(revision -> "a backup reaches revision " + revision + ", and so loses least: restore "
-                                + backup.name()));
     }
 
     private static CommandFailedException refusal(String reason, String message, String next) {

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import dev.rekindle.salvage.base.RestoredSnapshot;
 
 /**
  * Chooses the base with which the log reaches furthest, and builds the snapshot. Among equals it takes a backup, then an empty
@@ -49,7 +50,7 @@ public final class Salvage implements Closeable {
         CARVE
     }
 
-    /** @param atRevision where to stop; by default at the end of the log */
+    /** What to salvage. Without {@code atRevision}, it is all of the log. */
     public record Options(Purpose purpose, Backups backups, OptionalLong atRevision, Path scratch) {}
 
     /** Receives changes, oldest first. */
@@ -68,6 +69,7 @@ public final class Salvage implements Closeable {
 
     private final Survivors survivors;
     private final Options options;
+    private final Optional<RestoredSnapshot> restored;
     private final List<Closeable> open = new ArrayList<>();
     private final List<String> passedOver = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
@@ -79,6 +81,7 @@ public final class Salvage implements Closeable {
     private Salvage(Survivors survivors, Options options) {
         this.survivors = survivors;
         this.options = options;
+        this.restored = RestoredSnapshot.of(survivors.origin());
     }
 
     /** Rolls the log forward, and writes nothing but scratch files. */
@@ -157,8 +160,12 @@ public final class Salvage implements Closeable {
         options.backups().unusable().forEach(entry -> passOver(entry.key().value(), entry.explanation()));
     }
 
-    private static OptionalLong indexOf(Backups.Backup backup) {
-        return backup.manifest().map(each -> each.snapshot().consistentIndex()).orElse(OptionalLong.empty());
+    private OptionalLong indexOf(Backups.Backup backup) {
+        return backup.manifest()
+                .map(manifest -> restored.filter(snapshot -> snapshot.isOf(manifest))
+                        .map(snapshot -> OptionalLong.of(snapshot.index()))
+                        .orElse(manifest.snapshot().consistentIndex()))
+                .orElse(OptionalLong.empty());
     }
 
     private Optional<String> tryBackup(Backups.Backup backup) throws IOException, CommandFailedException, InterruptedException {
@@ -174,7 +181,7 @@ public final class Salvage implements Closeable {
             return Optional.of("it is damaged: " + error.message());
         }
         open.add(base);
-        return attempt(base);
+        return attempt(restored.isPresent() ? restored.get().from(base).orElse(base) : base);
     }
 
     private void tryEmpty() throws IOException {

@@ -119,6 +119,43 @@ class SalvageRefusalsIT {
                 .assertIs("exact", "empty");
     }
 
+    /** Until the next backup there is no other base, and only the receipt tells what the restore has changed. */
+    @ParameterizedTest
+    @EnumSource
+    void takesTheBackupThatWasRestored(EtcdVersion version) throws IOException {
+        Path store = scratch.resolve("store");
+        Path plain;
+        try (EtcdProcess old = DataDirs.etcd(version).start()) {
+            var clients = new Clients(old);
+            clients.putMany("/a/", 60);
+            clients.backUp(store);
+            clients.put("/later", "");
+            plain = clients.snapshot(scratch.resolve("plain.db"));
+        }
+        for (Path source : List.of(store, plain)) {
+            Path restored = Files.createTempDirectory(scratch, "restored");
+            try (MemberPlan plan = MemberPlan.loopback("m1")) {
+                SalvageRun.readOnly(
+                                List.of("restore", "--from", source, "--data-dir=" + restored, "--name=m1"),
+                                List.of("--initial-cluster", plan.initialCluster()),
+                                List.of("--initial-advertise-peer-urls", plan.peerUrl()),
+                                source.equals(store) ? List.of("--bump-revision=1000", "--mark-compacted") : List.of())
+                        .orFail();
+                try (EtcdProcess etcd = DataDirs.etcd(version).plan(plan).dataDir(restored).start()) {
+                    var clients = new Clients(etcd);
+                    clients.putMany("/a/", 5);
+                    etcd.api().deletePrefix("/a/1");
+                    Contents truth = Contents.of(clients.snapshot(restored.resolveSibling(restored.getFileName() + ".db")));
+                    Path data = DataDirs.withoutDatabase(restored, Files.createTempDirectory(scratch, "data"));
+
+                    SalvageRun.of(scratch, data, "--from", source).assertHas(truth).assertIs("exact", "restored");
+                    assertThat(SalvageRun.of(scratch, data, "--from", source.equals(store) ? plain : store).run().exit())
+                            .isEqualTo(20);
+                }
+            }
+        }
+    }
+
     /** No row of such a backup comes from the WAL. */
     @ParameterizedTest
     @MethodSource("restores")

@@ -246,6 +246,11 @@ public final class Applier {
         };
     }
 
+    /** Clears the alarms of the base, as a restore does. */
+    public void clearAlarms() {
+        alarms.clear();
+    }
+
     public long revision() {
         return keys.revision();
     }

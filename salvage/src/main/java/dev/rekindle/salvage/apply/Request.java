@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** What an entry asks etcd to do ({@code etcdserverpb.InternalRaftRequest}). The log does not say whether it succeeded. */
 public sealed interface Request {
-    /** @param position counts the puts of one entry, in all branches */
+    /** A write. Its position counts the puts of its entry, in all branches. */
     record Put(
             ByteString key, ByteString value, long lease, boolean readsOld, boolean keepsValue, boolean keepsLease, int position)
             implements Request {
@@ -35,13 +35,13 @@ public sealed interface Request {
 
     record AlarmChange(boolean raises, Alarm alarm) implements Request {}
 
-    /** @param field says which change it is */
+    /** A change of users or roles. The number of its field says which. */
     record AuthChange(int field, Fields fields) implements Request {}
 
-    /** @param member the JSON of the member that is added, promoted or updated */
+    /** Adds, promotes, updates or removes a member, which is given as JSON. */
     record MemberChange(long type, long id, ByteString member) implements Request {}
 
-    /** @param attributes the JSON with the member's name and client URLs */
+    /** Sets a member's name and client URLs, which are given as JSON. */
     record Publish(long id, ByteString attributes) implements Request {}
 
     record ClusterVersion(String version) implements Request {}

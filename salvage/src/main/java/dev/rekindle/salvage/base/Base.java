@@ -32,6 +32,8 @@ public record Base(Kind kind, String name, SnapshotFile file, long index, long t
     /** In the order of preference. */
     public enum Kind {
         BACKUP,
+        /** The backup from which the member was restored, with the changes of that restore. */
+        RESTORED,
         EMPTY,
         DATABASE,
         CARVED;

@@ -42,6 +42,9 @@ public record BaseLink(Optional<String> refusal, Optional<String> doubt, boolean
 
     /** Returns why a backup does not fit, as far as its manifest tells. */
     public static Optional<String> refusal(Manifest manifest, Origin origin) {
+        if (RestoredSnapshot.of(origin).filter(restored -> restored.isOf(manifest)).isPresent()) {
+            return Optional.empty();
+        }
         if (manifest.salvage().isPresent()) {
             return Optional.of("it was salvaged itself");
         }
@@ -76,7 +79,7 @@ public record BaseLink(Optional<String> refusal, Optional<String> doubt, boolean
     }
 
     public static BaseLink check(Base base, Origin origin) throws IOException {
-        if (base.kind() == Base.Kind.EMPTY || base.kind() == Base.Kind.CARVED) {
+        if (base.kind() != Base.Kind.BACKUP && base.kind() != Base.Kind.DATABASE) {
             return new BaseLink(Optional.empty(), Optional.empty(), true);
         }
         Optional<String> refusal = base.kind() == Base.Kind.BACKUP ? refusalOfBackup(base, origin) : Optional.empty();

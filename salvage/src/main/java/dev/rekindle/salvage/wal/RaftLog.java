@@ -193,9 +193,14 @@ public final class RaftLog {
                 .toList();
     }
 
+    /** Returns the last entry that a restore has written, or 0. */
+    public long restoredIndex() {
+        return wals.stream().mapToLong(Wal::restoredIndex).max().orElse(0);
+    }
+
     /** Returns whether the log starts with an empty etcd. A restore leaves its mark before the first election, so no hole may be there. */
     public boolean startsEmpty() {
-        return wals.stream().noneMatch(Wal::followsRestore)
+        return restoredIndex() == 0
                 && runs.stream().anyMatch(run -> run.first() == 1 && !run.wasSearched() && run.lastTerm() > 1);
     }
 

@@ -138,9 +138,9 @@ public final class Wal implements Closeable {
                 snapshots.isEmpty() ? 0 : snapshots.getLast().index());
     }
 
-    /** Returns whether a restore wrote the first entries. Nothing else takes a raft snapshot before the first election. */
-    public boolean followsRestore() {
-        return snapshots.stream().anyMatch(each -> each.index() > 0 && each.term() == RestoredWal.TERM);
+    /** Returns the last entry that a restore has written, or 0. Nothing else takes a raft snapshot before the first election. */
+    long restoredIndex() {
+        return snapshots.stream().filter(each -> each.term() == RestoredWal.TERM).mapToLong(Snapshot::index).max().orElse(0);
     }
 
     @Override

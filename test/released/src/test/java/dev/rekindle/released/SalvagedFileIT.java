@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** No release selects, counts or deletes an unconfirmed or partial salvage. */
 @Core
-class SalvageIT {
+class SalvagedFileIT {
     private final Instant now = Instant.now();
 
     @TempDir
