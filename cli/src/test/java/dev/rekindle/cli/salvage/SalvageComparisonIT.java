@@ -92,8 +92,9 @@ class SalvageComparisonIT {
             try {
                 clients.useAnyOf(scene.rootPasswords());
                 return String.valueOf(kept(scene, clients.keys()));
-            } catch (AssertionError unreadable) {
-                return "no reads";
+            } catch (AssertionError refused) {
+                // A login is an entry in the log, so an etcd that takes no writes serves no user.
+                return "no login";
             }
         }
     }

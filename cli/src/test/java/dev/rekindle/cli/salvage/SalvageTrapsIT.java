@@ -202,10 +202,10 @@ class SalvageTrapsIT {
             var writes = List.of(
                     Map.of("request_put", Clients.putOf("/a/disputed", "")), Map.of("request_delete_range", backwards));
             var answers = new HashSet<Boolean>();
-            for (String key : List.of("/b/1", "/b/11", "/b/12", "/b/13", "/b/14", "/b/15")) {
+            for (int key = 10; key < 20; key++) {
                 answers.add(clients.send(0, "bob", "/kv/txn", Map.of("success", writes))
                         .ok());
-                var permission = Map.of("permType", "WRITE", "key", Clients.bytes(key));
+                var permission = Map.of("permType", "WRITE", "key", Clients.bytes("/b/" + key));
                 clients.root("/auth/role/grant", Map.of("name", "bob", "perm", permission));
             }
             assertThat(answers).containsOnly(true, false);
