@@ -143,7 +143,8 @@ public record BaseLink(Optional<String> refusal, Optional<String> doubt, boolean
             }
             guarded |= request instanceof Request.AuthChange || request instanceof Request.AlarmChange;
         }
-        if (index == 0 && base.kind() == Base.Kind.BACKUP && log.startsEmpty() && rows.revision() > 0) {
+        // A member's db may have a damaged row and still be the best base, but not if that is its last one.
+        if (index == 0 && log.startsEmpty() && rows.revision() > 0 && (base.kind() == Base.Kind.BACKUP || !foundPut)) {
             return refused("no entry has written its revision " + rows.revision() + OTHER_HISTORY);
         }
         if (foundPut) {
