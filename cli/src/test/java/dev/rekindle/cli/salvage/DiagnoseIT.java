@@ -70,7 +70,9 @@ class DiagnoseIT {
         CommandLineRun diagnosis = SalvageRun.diagnose(data, "--from", scene.store());
         SalvageRun result = SalvageRun.of(scratch, data, "--from", scene.store());
 
-        assertThat(String.join(" ", SalvageRun.kinds(diagnosis))).as("%s", diagnosis).isEqualTo(damage.finding);
+        // etcd 3.7 does not read its .snap files.
+        boolean unused = damage == Damage.SNAP_FILES_GONE && version.atLeast(EtcdVersion.V3_7);
+        assertThat(String.join(" ", SalvageRun.kinds(diagnosis))).as("%s", diagnosis).isEqualTo(unused ? "" : damage.finding);
         assertThat(diagnosis.exit()).isEqualTo(damage.isHarmless() ? 0 : 20);
         result.assertIs(damage.base.equals("backup") ? "exact" : "unconfirmed", damage.base)
                 .assertHas(scene.truth(), damage.leavesEndOfWal())
