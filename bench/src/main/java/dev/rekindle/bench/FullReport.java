@@ -94,7 +94,13 @@ record FullReport(Map<Part, Results> results, Properties reasons) {
     }
 
     private String misses() {
-        return join(Stream.of(Figures.MAIN, Figures.WRITES, Figures.CONTINUOUS, Figures.SALVAGE, Figures.START, Figures.LIMITS)
+        return join(Stream.of(
+                        Figures.MAIN,
+                        Figures.WRITES,
+                        Figures.CONTINUOUS,
+                        Figures.SALVAGE,
+                        Figures.START,
+                        Figures.LIMITS)
                 .flatMap(List::stream)
                 .filter(this::isMissed)
                 .map(figure -> {

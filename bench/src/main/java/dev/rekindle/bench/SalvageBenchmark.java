@@ -23,8 +23,18 @@ record SalvageBenchmark(BenchmarkRunner runner, Programs programs, Workspace wor
                     () -> measure(
                             Step.SALVAGE,
                             backup,
-                            Invocation.of(programs.rekindle(), "salvage", member, "--from", backup, "--to", workspace.copy())),
-                    () -> measure(Step.RESTORE_FILE, backup, Programs.restoreFile(programs.rekindle(), backup, workspace.data())));
+                            Invocation.of(
+                                    programs.rekindle(),
+                                    "salvage",
+                                    member,
+                                    "--from",
+                                    backup,
+                                    "--to",
+                                    workspace.copy())),
+                    () -> measure(
+                            Step.RESTORE_FILE,
+                            backup,
+                            Programs.restoreFile(programs.rekindle(), backup, workspace.data())));
         } finally {
             Invocation.of("rm", "-rf", root).run();
         }
@@ -48,7 +58,15 @@ record SalvageBenchmark(BenchmarkRunner runner, Programs programs, Workspace wor
     }
 
     private void save(Path file) throws IOException, InterruptedException {
-        Invocation.of(programs.rekindle(), "snapshot", "save", "--endpoints", LiveEtcd.ENDPOINT, "--command-timeout", "10m", file)
+        Invocation.of(
+                        programs.rekindle(),
+                        "snapshot",
+                        "save",
+                        "--endpoints",
+                        LiveEtcd.ENDPOINT,
+                        "--command-timeout",
+                        "10m",
+                        file)
                 .run();
     }
 

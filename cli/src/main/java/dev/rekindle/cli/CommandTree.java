@@ -5,6 +5,8 @@ import dev.rekindle.cli.drill.DrillCommand;
 import dev.rekindle.cli.keep.KeepCommand;
 import dev.rekindle.cli.node.NodeCommand;
 import dev.rekindle.cli.recover.RecoverCommand;
+import dev.rekindle.cli.salvage.DiagnoseCommand;
+import dev.rekindle.cli.salvage.SalvageCommand;
 import dev.rekindle.cli.snapshot.SnapshotCommand;
 import dev.rekindle.cli.store.SnapshotBuildCommand;
 import dev.rekindle.cli.store.StoreCommands;
@@ -20,8 +22,6 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
-import dev.rekindle.cli.salvage.DiagnoseCommand;
-import dev.rekindle.cli.salvage.SalvageCommand;
 
 /** Registers all commands of {@code rekindle}. */
 final class CommandTree {

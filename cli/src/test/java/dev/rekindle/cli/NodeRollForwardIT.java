@@ -77,8 +77,10 @@ class NodeRollForwardIT {
             host.put("/keys/planned", "x");
             refusal(rollForward(host, "--yes"), "NotConfirmed");
             Path tls = host.path("/etc/ssl/etcd/ssl");
-            beforeStop(host, "%s --endpoints=%s --cacert=%3$s/ca.crt --cert=%3$s/member.crt --key=%3$s/member.key put /keys/late x"
-                    .formatted(EtcdVersion.V3_6.binaries().etcdctl(), host.endpoint(), tls));
+            beforeStop(
+                    host,
+                    "%s --endpoints=%s --cacert=%3$s/ca.crt --cert=%3$s/member.crt --key=%3$s/member.key put /keys/late x"
+                            .formatted(EtcdVersion.V3_6.binaries().etcdctl(), host.endpoint(), tls));
 
             rollForward(host, "--yes", "--roll-back").orFail();
 
@@ -108,7 +110,8 @@ class NodeRollForwardIT {
             crash(host);
             beforeStop(host, "cp " + earlier + " " + wal);
 
-            assertThat(refusal(rollForward(host, "--yes"), "RollForwardChanged")).contains("rekindle node undo");
+            assertThat(refusal(rollForward(host, "--yes"), "RollForwardChanged"))
+                    .contains("rekindle node undo");
 
             assertThat(host.path("/var/lib/etcd/.rekindle")).doesNotExist();
         }
@@ -124,10 +127,9 @@ class NodeRollForwardIT {
             survivor.systemctl("stop");
             survivor.systemctl("start");
             Await.pollSlowly(
-                    "etcd to listen again", EtcdHosts.TIMEOUT, () -> rollForward(survivor, "--dry-run")
-                            .orFail()
-                            .err()
-                            .contains("etcd1 runs, but does not serve"));
+                    "etcd to listen again",
+                    EtcdHosts.TIMEOUT,
+                    () -> rollForward(survivor, "--dry-run").orFail().err().contains("etcd1 runs, but does not serve"));
             String pid = Files.readString(survivor.path("/pid"));
 
             assertThat(survivor.rekindle("node", "restore", "--latest").err()).contains("--roll-forward");

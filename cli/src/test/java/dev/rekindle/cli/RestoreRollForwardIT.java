@@ -123,7 +123,8 @@ class RestoreRollForwardIT {
     void stopsBeforeAMistakeWithoutABackup() throws IOException {
         long deletion = etcd.api().deletePrefix("/keys/");
         etcd.api().compact(deletion);
-        assertThat(restore("--roll-forward").json().at("/error/reason").asText()).isEqualTo("TargetInUse");
+        assertThat(restore("--roll-forward").json().at("/error/reason").asText())
+                .isEqualTo("TargetInUse");
         etcd.stop();
 
         restore("--roll-forward", "--at-revision", deletion - 1).orFail();
@@ -155,7 +156,9 @@ class RestoreRollForwardIT {
         etcd.stop();
         Path wal;
         try (Stream<Path> files = Files.list(directory.resolve("wal"))) {
-            wal = files.filter(file -> file.toString().endsWith(".wal")).findFirst().orElseThrow();
+            wal = files.filter(file -> file.toString().endsWith(".wal"))
+                    .findFirst()
+                    .orElseThrow();
         }
         Path earlier = Files.copy(wal, directory.resolve("earlier"));
         etcd.restart().api().put("/keys/after", "x");
@@ -180,14 +183,29 @@ class RestoreRollForwardIT {
         String members = "a=http://127.0.0.1:1,b=http://127.0.0.1:2";
 
         CommandLineRun several = CommandLineRun.inJson(
-                "restore", "--roll-forward", "--from", store, "--data-dir", etcd.dataDir(), "--name", "a",
-                "--initial-cluster", members, "--initial-advertise-peer-urls", "http://127.0.0.1:1");
+                "restore",
+                "--roll-forward",
+                "--from",
+                store,
+                "--data-dir",
+                etcd.dataDir(),
+                "--name",
+                "a",
+                "--initial-cluster",
+                members,
+                "--initial-advertise-peer-urls",
+                "http://127.0.0.1:1");
 
         assertThat(several.exit()).isEqualTo(40);
         assertThat(several.json().at("/error/next").asText())
-                .contains("rekindle salvage " + etcd.dataDir() + " --from", "rekindle restore --from salvaged.db", members);
+                .contains(
+                        "rekindle salvage " + etcd.dataDir() + " --from",
+                        "rekindle restore --from salvaged.db",
+                        members);
         for (String flag : List.of("--at=end", "--before=5m ago", "--at-revision=0", "--existing-data=refuse")) {
-            assertThat(restore("--roll-forward", "--from", store, flag).exit()).as(flag).isEqualTo(40);
+            assertThat(restore("--roll-forward", "--from", store, flag).exit())
+                    .as(flag)
+                    .isEqualTo(40);
         }
         assertThat(restore("--allow-unconfirmed", "--from", store).exit()).isEqualTo(40);
         assertThat(etcd.dataDir().resolve(".rekindle")).doesNotExist();

@@ -383,8 +383,8 @@ class DiscoveryIT {
     void createsNoBackupForASalvage(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) throws ManifestException {
         String destination = site.destination(bucket);
         String key = "production/" + stored(lost("saved", destination)).manifestKey();
-        byte[] manifest = ManifestJson.write(
-                ManifestJson.read(bucket.server().requests().get(bucket.name(), key), key)
+        byte[] manifest =
+                ManifestJson.write(ManifestJson.read(bucket.server().requests().get(bucket.name(), key), key)
                         .withSalvage(new Salvaged(Salvaged.Label.PARTIAL, 0, true, List.of())));
         bucket.server().requests().put(bucket.name(), key, manifest);
 

@@ -150,10 +150,6 @@ final class BackupSource implements AutoCloseable {
 
     /** Returns the backups to which a WAL may be applied. */
     Backups bases(ScratchSpace scratch) throws IOException, CommandFailedException, RestoreException {
-        if (!source.place().isDirectory() && source.place().keys().verifier().isPresent()) {
-            // A salvage also takes a snapshot without a manifest, which nobody has signed.
-            SelectedSnapshot _ = source.select(Selector.LATEST, Set.of());
-        }
         return Backups.in(source, scratch);
     }
 

@@ -133,7 +133,8 @@ record ClusterSituation(List<MemberState> states, List<Membership> recorded) {
         return new ClusterSituation(
                 membership.peers().stream().allMatch(peer -> peer.isAmong(asked))
                         ? states
-                        : probe.survey(Stream.concat(asked.stream(), membership.peers().stream()).toList()),
+                        : probe.survey(Stream.concat(asked.stream(), membership.peers().stream())
+                                .toList()),
                 Stream.concat(Stream.of(membership), recorded.stream()).toList());
     }
 

@@ -88,8 +88,21 @@ record Journal(
     /** Replaces the snapshot. The ticket must lead to the same cluster. */
     Journal withTicket(JoinTicket other) {
         return new Journal(
-                format, number, phase, role, machine, token, request, Optional.of(other.encode()), backup, members,
-                clusterId, dataDir, walDir, begun, undone);
+                format,
+                number,
+                phase,
+                role,
+                machine,
+                token,
+                request,
+                Optional.of(other.encode()),
+                backup,
+                members,
+                clusterId,
+                dataDir,
+                walDir,
+                begun,
+                undone);
     }
 
     private Journal with(Phase next, Optional<String> newBegun, Optional<Undone> newUndone) {

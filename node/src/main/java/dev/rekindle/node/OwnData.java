@@ -33,7 +33,9 @@ record OwnData(Machine machine, ClusterSituation cluster) {
         }
         holder.ifPresent(member -> lines.add(
                 (member.hasQuorum() ? "To keep the writes up to a mistake" : "To keep those writes") + ", run instead"
-                        + (member.equals(cluster.self()) ? "" : " on " + member.peer().name()) + ": " + rollForward
+                        + (member.equals(cluster.self())
+                                ? ""
+                                : " on " + member.peer().name()) + ": " + rollForward
                         + (member.hasQuorum() ? " --at-revision N" : "")));
         return lines;
     }
@@ -46,7 +48,8 @@ record OwnData(Machine machine, ClusterSituation cluster) {
         }
         String host = machine.self().peerEndpoint().host();
         if (!mayBeLocal(host)) {
-            lines.add("This node's peer address " + host + " is not an address of this machine. A restore does not change it.");
+            lines.add("This node's peer address " + host
+                    + " is not an address of this machine. A restore does not change it.");
         }
         Path dataDir = machine.target().dataDir();
         Path file = new MemberFiles(dataDir, new PosixDisk()).database();

@@ -128,7 +128,10 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
         DatabaseEdit edit;
         try (BboltFile database = BboltFile.open(snapshot)) {
             edit = RestoredDatabase.bump(
-                    database, new RevisionBump(SnapshotRestore.bumpedRevision(highest, chosen().backup().time()) - revision));
+                    database,
+                    new RevisionBump(SnapshotRestore.bumpedRevision(
+                                    highest, chosen().backup().time())
+                            - revision));
         }
         try (DiskFile file = new PosixDisk().open(snapshot)) {
             for (DatabaseWrite write : edit.writes()) {

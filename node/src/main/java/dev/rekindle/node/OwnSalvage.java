@@ -58,10 +58,12 @@ record OwnSalvage(MemberDirectory member, RolledForward snapshot) {
         return open(archived, target, activity);
     }
 
-    private static MemberDirectory open(Optional<RestorePaths> archived, Target target, MemberDirectory.Activity activity)
+    private static MemberDirectory open(
+            Optional<RestorePaths> archived, Target target, MemberDirectory.Activity activity)
             throws IOException, CommandFailedException {
         return archived.isPresent()
-                ? MemberDirectory.open(archived.get().archive(), archived.get().wal().map(RestorePaths.Wal::archive))
+                ? MemberDirectory.open(
+                        archived.get().archive(), archived.get().wal().map(RestorePaths.Wal::archive))
                 : MemberDirectory.open(target.dataDir(), target.walDir(), activity);
     }
 
@@ -70,7 +72,8 @@ record OwnSalvage(MemberDirectory member, RolledForward snapshot) {
             throws IOException, CommandFailedException {
         try (MemberDirectory member = open(archived, target, MemberDirectory.Activity.IDLE)) {
             Survivors restored = Survivors.of(List.of(member));
-            return restored.writesAfter(0) > 0 || restored.log().reach(0) < member.wal().last();
+            return restored.writesAfter(0) > 0
+                    || restored.log().reach(0) < member.wal().last();
         }
     }
 

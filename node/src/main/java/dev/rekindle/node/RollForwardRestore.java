@@ -51,8 +51,12 @@ final class RollForwardRestore {
                     request.atRevision(),
                     request.allowUnconfirmed(),
                     restore.backups().rollForward(request.command(session.root()), request)
-                            + request.atRevision().stream().mapToObj(at -> " --at-revision " + at).findAny().orElse(""));
-            OwnSalvage planned = salvage(wanted, restore.cluster().self().hasQuorum() ? Activity.SERVING : Activity.IDLE);
+                            + request.atRevision().stream()
+                                    .mapToObj(at -> " --at-revision " + at)
+                                    .findAny()
+                                    .orElse(""));
+            OwnSalvage planned =
+                    salvage(wanted, restore.cluster().self().hasQuorum() ? Activity.SERVING : Activity.IDLE);
             askMembers(planned, interrupted.isPresent());
             refuseIfOthersReachFurther(planned, wanted.command());
             JoinTicket ticket = ticket(Machine.newToken(), planned, restore.newMembers());
@@ -64,7 +68,8 @@ final class RollForwardRestore {
                     Optional.empty(),
                     ticket.members(),
                     ticket.clusterId());
-            boolean isResumed = interrupted.filter(old -> old.request().equals(request)).isPresent();
+            boolean isResumed =
+                    interrupted.filter(old -> old.request().equals(request)).isPresent();
             if (confirmAndReplace(journal, planned, isResumed)) {
                 return Optional.of(journal);
             }
@@ -86,12 +91,15 @@ final class RollForwardRestore {
         if (planned.snapshot().membersChangeLater() && restore.cluster().highestRevision() < planned.revision()) {
             throw Refusals.refused(
                     "MembersUnknown",
-                    "the members have changed after revision " + planned.revision() + ", and nothing tells the present ones",
+                    "the members have changed after revision " + planned.revision()
+                            + ", and nothing tells the present ones",
                     "use rekindle salvage, and restore every member by hand");
         }
         ClusterSituation cluster = restore.cluster()
                 .knowing(
-                        ClusterSituation.Membership.of(planned.revision(), planned.snapshot().result().report().members()),
+                        ClusterSituation.Membership.of(
+                                planned.revision(),
+                                planned.snapshot().result().report().members()),
                         restore.probe());
         restore = new SnapshotRestore(session, request, restore.backups(), machine, restore.probe(), cluster);
         restore.refuseIfOthersServe(hasStoppedItself);
@@ -103,7 +111,8 @@ final class RollForwardRestore {
             return;
         }
         String reach = "this node reaches only revision " + planned.revision() + ", but ";
-        String anyway = ". To give up the later writes instead, run: " + command + " --at-revision " + planned.revision();
+        String anyway =
+                ". To give up the later writes instead, run: " + command + " --at-revision " + planned.revision();
         // An etcd that came back empty may have another ID than its backups. A restore would make it the latest.
         long stored = restore.backups().newestRevision();
         if (stored > planned.revision()) {
@@ -115,7 +124,11 @@ final class RollForwardRestore {
         ClusterSituation cluster = restore.cluster();
         Optional<MemberState> ahead = cluster.newerThan(planned.revision())
                 .filter(other -> !cluster.isSelfServing() && !other.equals(cluster.self()))
-                .filter(other -> planned.member().wal().metadata().filter(ids -> other.isOf(ids.clusterId())).isPresent());
+                .filter(other -> planned.member()
+                        .wal()
+                        .metadata()
+                        .filter(ids -> other.isOf(ids.clusterId()))
+                        .isPresent());
         if (ahead.isPresent()) {
             throw Refusals.refused(
                     "NewerSourceExists",
@@ -125,10 +138,17 @@ final class RollForwardRestore {
     }
 
     private JoinTicket ticket(String token, OwnSalvage salvaged, List<Peer> members) throws IOException {
-        long highest = Math.max(restore.cluster().highestRevision(), salvaged.snapshot().result().highestRevision());
+        long highest = Math.max(
+                restore.cluster().highestRevision(),
+                salvaged.snapshot().result().highestRevision());
         // Clients have also seen the revisions of a restore that was undone.
         for (Journal journal : session.state().journals()) {
-            highest = Math.max(highest, journal.ticket().flatMap(JoinTicket::decode).map(JoinTicket::revision).orElse(0L));
+            highest = Math.max(
+                    highest,
+                    journal.ticket()
+                            .flatMap(JoinTicket::decode)
+                            .map(JoinTicket::revision)
+                            .orElse(0L));
         }
         long bumped = SnapshotRestore.bumpedRevision(highest, salvaged.member().lastWrite());
         SnapshotReport report = salvaged.snapshot().result().report();
@@ -161,10 +181,12 @@ final class RollForwardRestore {
         OwnSalvage last;
         try {
             last = salvage(wanted, Activity.STOPPED);
-            if (last.revision() < planned.revision() || (planned.snapshot().isTrusted() && !last.snapshot().isTrusted())) {
+            if (last.revision() < planned.revision()
+                    || (planned.snapshot().isTrusted() && !last.snapshot().isTrusted())) {
                 throw Refusals.refused(
                         "RollForwardChanged",
-                        "its files now give less than the plan said: " + last.snapshot().describe(),
+                        "its files now give less than the plan said: "
+                                + last.snapshot().describe(),
                         "run the same command again for a new plan");
             }
         } catch (IOException | CommandFailedException e) {
@@ -174,11 +196,13 @@ final class RollForwardRestore {
                             + "\n  or start it as it was: rekindle node undo")
                     .asException();
         }
-        session.user().note("with etcd stopped, the result is " + last.snapshot().describe());
+        session.user()
+                .note("with etcd stopped, the result is " + last.snapshot().describe());
         last.snapshot().warnings().stream()
                 .filter(warning -> !planned.snapshot().warnings().contains(warning))
                 .forEach(warning -> session.user().note("warning: " + warning));
-        Journal journal = first.withTicket(ticket(first.joinTicket().token(), last, first.joinTicket().members()));
+        Journal journal = first.withTicket(
+                ticket(first.joinTicket().token(), last, first.joinTicket().members()));
         boolean _ = replace(new MemberReplacer(session, machine, journal), _ -> {
             session.state().write(journal);
             return true;
@@ -213,7 +237,9 @@ final class RollForwardRestore {
         plan.addAll(new OwnData(machine, cluster).faults());
         restore.describeSaving(planned.revision()).ifPresent(plan::add);
         planned.snapshot().warnings().forEach(warning -> plan.add("WARNING: " + warning + "."));
-        if (cluster.serving().isPresent() && cluster.members().size() > 1 && request.atRevision().isEmpty()) {
+        if (cluster.serving().isPresent()
+                && cluster.members().size() > 1
+                && request.atRevision().isEmpty()) {
             plan.add("WARNING: what the other members write after this one has stopped is lost.");
         }
         planned.snapshot().notes().forEach(note -> plan.add("Note: " + note + "."));

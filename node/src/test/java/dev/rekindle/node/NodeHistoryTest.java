@@ -31,7 +31,19 @@ class NodeHistoryTest {
         Optional<String> ticket = Optional.of(new JoinTicket("t", "0", 1, 12, 10, members).encode())
                 .filter(_ -> role != Journal.Role.REJOIN);
         var request = new NodeRequest(
-                none, none, List.of(), List.of(), none, false, none, none, none, Optional.empty(), Optional.empty(), false, false);
+                none,
+                none,
+                List.of(),
+                List.of(),
+                none,
+                false,
+                none,
+                none,
+                none,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false);
         try (NodeState state = NodeState.open(root)) {
             state.write(new Journal(
                     1,

@@ -38,12 +38,15 @@ public record Backups(List<Backup> newestFirst, List<CatalogueEntry> unusable, O
     public record Backup(String name, Optional<Manifest> manifest, Opener opener) {}
 
     /** Lists a directory of backups, or takes the one backup or snapshot that a source names. */
-    public static Backups in(Source source, ScratchSpace scratch) throws IOException, CommandFailedException, RestoreException {
+    public static Backups in(Source source, ScratchSpace scratch)
+            throws IOException, CommandFailedException, RestoreException {
         if (!source.place().isDirectory()) {
             SelectedSnapshot named = source.select(Selector.LATEST, Set.of(), new IncrementFlags().choice(), true);
             String name = named.chosen().isPresent() ? source.place().toString() : named.describe();
             return new Backups(
-                    List.of(new Backup(name, named.chosen().map(Chosen::manifest), () -> named.open(scratch))), List.of(), Optional.empty());
+                    List.of(new Backup(name, named.chosen().map(Chosen::manifest), () -> named.open(scratch))),
+                    List.of(),
+                    Optional.empty());
         }
         var backups = new ArrayList<Backup>();
         var unusable = new ArrayList<CatalogueEntry>();
@@ -53,7 +56,8 @@ public record Backups(List<Backup> newestFirst, List<CatalogueEntry> unusable, O
                 backups.add(new Backup(
                         source.root().resolve(entry.key().value()).toString(),
                         entry.state().readManifest(),
-                        () -> source.select(new Selector.Named(entry.key()), Set.of()).open(scratch)));
+                        () -> source.select(new Selector.Named(entry.key()), Set.of())
+                                .open(scratch)));
             } else if (entry.manifest().isPresent()) {
                 unusable.add(entry);
             }
@@ -67,7 +71,9 @@ public record Backups(List<Backup> newestFirst, List<CatalogueEntry> unusable, O
             return newerBackup(revision, origin);
         }
         try {
-            Chosen end = source.get().repository().resolve(new Selector.At(new RestorePoint.AtEnd()), Set.of(Rule.FALL_BACK));
+            Chosen end = source.get()
+                    .repository()
+                    .resolve(new Selector.At(new RestorePoint.AtEnd()), Set.of(Rule.FALL_BACK));
             if (end.revision() <= revision || !BaseLink.isOfCluster(end.manifest(), origin)) {
                 return Optional.empty();
             }
@@ -84,9 +90,12 @@ public record Backups(List<Backup> newestFirst, List<CatalogueEntry> unusable, O
     /** Serves for a named backup, and for a directory whose history is not clear. */
     private Optional<String> newerBackup(long revision, BaseLink.Origin origin) {
         for (Backup backup : newestFirst) {
-            if (backup.manifest().filter(each -> BaseLink.isOfCluster(each, origin)).isPresent()) {
+            if (backup.manifest()
+                    .filter(each -> BaseLink.isOfCluster(each, origin))
+                    .isPresent()) {
                 long stored = backup.manifest().orElseThrow().snapshot().bootRevision();
-                return Optional.of("a backup reaches revision " + stored + ", and so loses least: restore " + backup.name())
+                return Optional.of("a backup reaches revision " + stored + ", and so loses least: restore "
+                                + backup.name())
                         .filter(_ -> stored > revision);
             }
         }

@@ -39,7 +39,9 @@ final class DatabaseComparison {
     }
 
     private static long compaction(SnapshotFile file) {
-        return Math.max(file.compactRevision().orElse(0), file.scheduledCompactRevision().orElse(0));
+        return Math.max(
+                file.compactRevision().orElse(0),
+                file.scheduledCompactRevision().orElse(0));
     }
 
     /** Takes what the entry at an index has changed. */
@@ -47,7 +49,9 @@ final class DatabaseComparison {
         if (index <= database.index() && changes.isPresent()) {
             LoggedRevision revision = changes.get();
             for (int i = 0; i < revision.changes().size(); i++) {
-                compare(new Revision(revision.number(), i), MemorySegment.ofBuffer(revision.changes().get(i).row().asReadOnlyByteBuffer()));
+                compare(
+                        new Revision(revision.number(), i),
+                        MemorySegment.ofBuffer(revision.changes().get(i).row().asReadOnlyByteBuffer()));
             }
             if (revision.number() > database.file().revision()) {
                 differs(revision.number(), true);
@@ -65,11 +69,14 @@ final class DatabaseComparison {
             if (cursor.value().mismatch(row) >= 0) {
                 KeyValue stored = KeyValue.parse(cursor.value());
                 KeyValue expected = KeyValue.parse(row);
-                differs(revision.main(), stored.key().mismatch(expected.key()) >= 0 || stored.version() != expected.version());
+                differs(
+                        revision.main(),
+                        stored.key().mismatch(expected.key()) >= 0 || stored.version() != expected.version());
                 conflicts |= parted;
             }
             more = cursor.next();
-        } else if (revision.main() > compaction && revision.main() <= database.file().revision()) {
+        } else if (revision.main() > compaction
+                && revision.main() <= database.file().revision()) {
             differs(revision.main(), true);
         }
     }

@@ -40,27 +40,38 @@ public record Diagnosis(MemberDirectory member, List<Finding> findings, Optional
         }
         Membership members = members(salvage);
         var findings = new ArrayList<Finding>();
-        var diagnosis = new Diagnosis(member, findings, version, members.voters().size());
+        var diagnosis =
+                new Diagnosis(member, findings, version, members.voters().size());
         diagnosis.checkDatabase(salvage);
         diagnosis.checkWal();
         diagnosis.checkRaftSnapshot(installed.or(diagnosis::version));
-        if (version.filter(found -> found.compareTo(installed.orElse(Applier.NEWEST)) > 0).isPresent()) {
+        if (version.filter(found -> found.compareTo(installed.orElse(Applier.NEWEST)) > 0)
+                .isPresent()) {
             diagnosis.add(
                     Finding.Kind.NEWER_ETCD,
                     "the data is of etcd " + version.orElseThrow() + ", which "
-                            + installed.map(old -> "etcd " + old + " does not start").orElse("this Rekindle does not know")
+                            + installed
+                                    .map(old -> "etcd " + old + " does not start")
+                                    .orElse("this Rekindle does not know")
                             + (installed.isPresent() ? "; run etcd " + version.orElseThrow() + " on it" : ""));
         }
-        if (member.wal().metadata().filter(ids -> members.isRemoved(ids.memberId())).isPresent()) {
+        if (member.wal()
+                .metadata()
+                .filter(ids -> members.isRemoved(ids.memberId()))
+                .isPresent()) {
             diagnosis.add(
                     Finding.Kind.MEMBER_REMOVED,
                     "this member was removed from its cluster, so etcd stops; it can only join again as a new member, with an empty directory");
         }
         if (state.filter(end -> end.has(AlarmType.CORRUPT)).isPresent()) {
-            diagnosis.add(Finding.Kind.CORRUPT_ALARM, "the alarm CORRUPT is active: etcd has found that its members differ, and refuses all writes");
+            diagnosis.add(
+                    Finding.Kind.CORRUPT_ALARM,
+                    "the alarm CORRUPT is active: etcd has found that its members differ, and refuses all writes");
         }
         if (state.filter(end -> end.has(AlarmType.NOSPACE)).isPresent()) {
-            diagnosis.add(Finding.Kind.NO_SPACE, "the alarm NOSPACE is active: etcd starts, but refuses writes until its db is smaller and the alarm is disarmed");
+            diagnosis.add(
+                    Finding.Kind.NO_SPACE,
+                    "the alarm NOSPACE is active: etcd starts, but refuses writes until its db is smaller and the alarm is disarmed");
         }
         return diagnosis;
     }
@@ -74,7 +85,8 @@ public record Diagnosis(MemberDirectory member, List<Finding> findings, Optional
             members = salvage.state().get().members();
             index = salvage.outcome().orElseThrow().index();
         } else {
-            for (Wal.Snapshot snapshot : salvage.survivors().members().getFirst().wal().snapshots()) {
+            for (Wal.Snapshot snapshot :
+                    salvage.survivors().members().getFirst().wal().snapshots()) {
                 if (!snapshot.voters().isEmpty()) {
                     members = Membership.ofVoters(snapshot.voters());
                     index = snapshot.index();
@@ -89,13 +101,17 @@ public record Diagnosis(MemberDirectory member, List<Finding> findings, Optional
         MemberDatabase database = member.database();
         Optional<String> damage = database.damage();
         if (!database.exists()) {
-            add(Finding.Kind.DATABASE_MISSING, database.path() + " is missing; etcd may blame a missing snapshot file for that");
+            add(
+                    Finding.Kind.DATABASE_MISSING,
+                    database.path() + " is missing; etcd may blame a missing snapshot file for that");
         } else if (damage.isPresent()) {
             add(Finding.Kind.DATABASE_DAMAGED, database.path() + " is damaged: " + damage.get());
         } else if (salvage.difference().isPresent()) {
             add(Finding.Kind.DATABASE_DIFFERS, salvage.difference().get() + "; etcd would serve those");
         } else if (database.hasDamagedMeta()) {
-            add(Finding.Kind.META_PAGE_DAMAGED, "one meta page of the db is damaged; etcd uses the other, and takes the rest from the WAL");
+            add(
+                    Finding.Kind.META_PAGE_DAMAGED,
+                    "one meta page of the db is damaged; etcd uses the other, and takes the rest from the WAL");
         }
     }
 
@@ -103,7 +119,9 @@ public record Diagnosis(MemberDirectory member, List<Finding> findings, Optional
         Wal wal = member.wal();
         List<Wal.Damage> damages = wal.damages();
         if (wal.fileCount() == 0) {
-            add(Finding.Kind.WAL_MISSING, "there is no WAL in " + member.walDir() + "; if etcd runs with --wal-dir, pass that here too");
+            add(
+                    Finding.Kind.WAL_MISSING,
+                    "there is no WAL in " + member.walDir() + "; if etcd runs with --wal-dir, pass that here too");
         } else if (!damages.isEmpty()) {
             add(
                     Finding.Kind.WAL_DAMAGED,
@@ -114,7 +132,8 @@ public record Diagnosis(MemberDirectory member, List<Finding> findings, Optional
             add(
                     Finding.Kind.WAL_BEHIND,
                     "the WAL ends at entry " + wal.last() + ", but etcd has applied entry "
-                            + Math.max(member.databaseIndex(), wal.commit()) + "; it would ignore new writes up to there");
+                            + Math.max(member.databaseIndex(), wal.commit())
+                            + "; it would ignore new writes up to there");
         } else if (wal.isTorn()) {
             add(Finding.Kind.WAL_TAIL_TORN, "the last record of the WAL was not written whole; etcd drops it");
         }
@@ -123,7 +142,8 @@ public record Diagnosis(MemberDirectory member, List<Finding> findings, Optional
     /** etcd starts at its newest raft snapshot. It needs a db that has reached it, and the WAL from there on. */
     private void checkRaftSnapshot(Optional<EtcdMinor> running) throws IOException {
         Wal wal = member.wal();
-        boolean needsFile = running.filter(each -> each.compareTo(WITHOUT_SNAP_FILES) >= 0).isEmpty();
+        boolean needsFile =
+                running.filter(each -> each.compareTo(WITHOUT_SNAP_FILES) >= 0).isEmpty();
         long newest = 0;
         long start = 0;
         for (Wal.Snapshot snapshot : wal.snapshots()) {
@@ -137,16 +157,21 @@ public record Diagnosis(MemberDirectory member, List<Finding> findings, Optional
             add(
                     start < newest ? Finding.Kind.SNAP_FILE_MISSING : Finding.Kind.WAL_DAMAGED,
                     start < newest
-                            ? "the .snap file of entry " + newest + " is missing or damaged, and the WAL does not go back far enough without it"
+                            ? "the .snap file of entry " + newest
+                                    + " is missing or damaged, and the WAL does not go back far enough without it"
                             : "the WAL lacks the file with etcd's last raft snapshot");
         } else if (member.database().valid().isPresent()
-                && member.databases().stream().flatMap(each -> each.unchecked().stream()).allMatch(each -> each.index() < needed)) {
+                && member.databases().stream()
+                        .flatMap(each -> each.unchecked().stream())
+                        .allMatch(each -> each.index() < needed)) {
             add(
                     Finding.Kind.DATABASE_BEHIND,
                     "the db ends at entry " + member.databaseIndex() + ", before the raft snapshot of entry " + start
                             + "; etcd blames a missing snapshot file for that");
         } else if (start < newest && wal.damages().isEmpty()) {
-            add(Finding.Kind.SNAP_FILES_UNNEEDED, "the .snap file of entry " + newest + " is missing or damaged; etcd reads more of the WAL instead");
+            add(
+                    Finding.Kind.SNAP_FILES_UNNEEDED,
+                    "the .snap file of entry " + newest + " is missing or damaged; etcd reads more of the WAL instead");
         }
     }
 

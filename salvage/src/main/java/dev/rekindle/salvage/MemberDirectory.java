@@ -49,7 +49,8 @@ public final class MemberDirectory implements Closeable {
     private final Wal wal;
     private final List<MemberDatabase> databases = new ArrayList<>();
 
-    private MemberDirectory(Path given, Path member, Path walDir, Activity activity) throws IOException, CommandFailedException {
+    private MemberDirectory(Path given, Path member, Path walDir, Activity activity)
+            throws IOException, CommandFailedException {
         this.given = given;
         this.member = member;
         this.walDir = walDir;
@@ -77,11 +78,13 @@ public final class MemberDirectory implements Closeable {
         if (list(directory).contains(directory.resolve("member"))) {
             return Optional.of(directory.resolve("member"));
         }
-        return Optional.of(directory).filter(self -> Files.isDirectory(self.resolve("snap")) || Files.isDirectory(self.resolve("wal")));
+        return Optional.of(directory)
+                .filter(self -> Files.isDirectory(self.resolve("snap")) || Files.isDirectory(self.resolve("wal")));
     }
 
     /** Reads the whole WAL, and the first pages of the db. Refuses if an etcd uses them. */
-    public static MemberDirectory open(Path directory, Optional<Path> walDir) throws IOException, CommandFailedException {
+    public static MemberDirectory open(Path directory, Optional<Path> walDir)
+            throws IOException, CommandFailedException {
         return open(directory, walDir, Activity.STOPPED);
     }
 
@@ -142,7 +145,9 @@ public final class MemberDirectory implements Closeable {
 
     private List<Object> stamp() throws IOException {
         var stamps = new ArrayList<Object>();
-        for (Path file : Stream.concat(list(snap()).stream(), Wal.segments(walDir).stream()).filter(Files::exists).toList()) {
+        for (Path file : Stream.concat(list(snap()).stream(), Wal.segments(walDir).stream())
+                .filter(Files::exists)
+                .toList()) {
             stamps.add(List.of(file, Files.size(file), Files.getLastModifiedTime(file)));
         }
         return stamps;
@@ -176,7 +181,9 @@ public final class MemberDirectory implements Closeable {
 
     /** Returns the index of the last entry in the db, or 0 if it cannot be read. */
     long databaseIndex() {
-        return activity == Activity.SERVING ? 0 : database().unchecked().map(Base::index).orElse(0L);
+        return activity == Activity.SERVING
+                ? 0
+                : database().unchecked().map(Base::index).orElse(0L);
     }
 
     /** Returns whether nothing shows that the WAL has lost its last entries. */
@@ -204,7 +211,8 @@ public final class MemberDirectory implements Closeable {
     /** Returns when the WAL was last written, or else the db. */
     public Instant lastWrite() throws IOException {
         List<Path> segments = Wal.segments(walDir);
-        return Files.getLastModifiedTime(segments.isEmpty() ? snap() : segments.getLast()).toInstant();
+        return Files.getLastModifiedTime(segments.isEmpty() ? snap() : segments.getLast())
+                .toInstant();
     }
 
     @Override

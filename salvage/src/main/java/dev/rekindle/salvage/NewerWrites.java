@@ -51,8 +51,11 @@ public final class NewerWrites {
     private static Optional<String> describe(Survivors member, Manifest backup, long revision) throws IOException {
         RaftLog log = member.log();
         BaseLink.Origin origin = member.origin();
-        long bump = origin.receipt().map(receipt -> receipt.revisionBump().orElse(0)).orElse(0L);
-        long start = origin.receipt().map(receipt -> receipt.origin().revision()).orElse(0L) + bump;
+        long bump = origin.receipt()
+                .map(receipt -> receipt.revisionBump().orElse(0))
+                .orElse(0L);
+        long start =
+                origin.receipt().map(receipt -> receipt.origin().revision()).orElse(0L) + bump;
         Optional<Base> database = member.members().getFirst().database().unchecked();
         if (database.isPresent()) {
             long stored = database.get().file().revision() - (revision < start ? bump : 0);
@@ -62,15 +65,18 @@ public final class NewerWrites {
         long taken = backup.snapshot().bootRevision();
         OptionalLong index = taken > start ? backup.snapshot().consistentIndex() : OptionalLong.empty();
         if (index.isPresent() && index.getAsLong() + 1 < log.first()) {
-            return Optional.of("probably holds newer writes, but its WAL does not go back to this backup to count them");
+            return Optional.of(
+                    "probably holds newer writes, but its WAL does not go back to this backup to count them");
         }
-        if (index.isPresent() && (index.getAsLong() <= log.last() || origin.receipt().isEmpty())) {
+        if (index.isPresent()
+                && (index.getAsLong() <= log.last() || origin.receipt().isEmpty())) {
             return upTo(taken + member.writesAfter(index.getAsLong()) - revision);
         }
         if (log.reach(0) == log.last() && (log.startsEmpty() || origin.receipt().isPresent())) {
             return upTo(Math.max(1, start - (revision < start ? bump : 0)) + member.writesAfter(0) - revision);
         }
-        return Optional.of("may hold newer writes; this backup does not tell its place in the WAL, so they are not counted");
+        return Optional.of(
+                "may hold newer writes; this backup does not tell its place in the WAL, so they are not counted");
     }
 
     private static Optional<String> upTo(long count) {

@@ -48,7 +48,10 @@ public record Outcome(
     public record Stop(String cause, long entries, List<ByteString> keys) {
         @Override
         public String toString() {
-            return cause + (entries == 0 ? "" : "; " + entries + (entries == 1 ? " entry is" : " entries are") + " left out");
+            return cause
+                    + (entries == 0
+                            ? ""
+                            : "; " + entries + (entries == 1 ? " entry is" : " entries are") + " left out");
         }
     }
 
@@ -84,6 +87,7 @@ public record Outcome(
     public String summary() {
         return label() == Salvaged.Label.EXACT
                 ? "exact up to revision " + revision
-                : label() + " up to revision " + revision + (exactRevision() > 0 ? ", and exact up to " + exactRevision() : "");
+                : label() + " up to revision " + revision
+                        + (exactRevision() > 0 ? ", and exact up to " + exactRevision() : "");
     }
 }

@@ -104,7 +104,8 @@ final class RollForward {
 
     private Optional<String> doubtOfKind() throws IOException {
         BboltFile file = base.file().bbolt();
-        boolean hasChecksum = base.manifest().isPresent() || file.size() % file.meta().pageSize() != 0;
+        boolean hasChecksum =
+                base.manifest().isPresent() || file.size() % file.meta().pageSize() != 0;
         return switch (base.kind()) {
             case EMPTY -> Optional.empty();
             // A receipt does not tell.
@@ -175,8 +176,10 @@ final class RollForward {
 
     /** Returns what shows that etcd's state before this entry may not be the one that was rolled forward. */
     private Optional<String> surprise(RaftEntry entry, Request request) {
-        if (log.wasReplaced(entry.index()) && (entry.changesMembers() || applier.members().voters().size() == 1)) {
-            return Optional.of("in the place of one that --force-new-cluster has dropped, and that the db may have had");
+        if (log.wasReplaced(entry.index())
+                && (entry.changesMembers() || applier.members().voters().size() == 1)) {
+            return Optional.of(
+                    "in the place of one that --force-new-cluster has dropped, and that the db may have had");
         }
         if (base.kind() == Base.Kind.EMPTY) {
             return Optional.of("about a later revision, so this etcd may not have started empty")
@@ -196,13 +199,15 @@ final class RollForward {
             doubt(
                     Outcome.Doubt.Kind.BASE,
                     base.file().revision(),
-                    "entry " + entry.index() + " is perhaps in the base already, and requests before it may then have failed");
+                    "entry " + entry.index()
+                            + " is perhaps in the base already, and requests before it may then have failed");
         }
     }
 
     private Optional<String> missingEnd() {
         if (index < log.last() || index < log.committed()) {
-            return Optional.of("entry " + (index + 1) + " is damaged or missing" + (survivors.members().size() > 1 ? " in each WAL" : " in the WAL"));
+            return Optional.of("entry " + (index + 1) + " is damaged or missing"
+                    + (survivors.members().size() > 1 ? " in each WAL" : " in the WAL"));
         }
         if (survivors.members().stream().allMatch(each -> each.wal().fileCount() == 0)) {
             return Optional.of("there is no WAL, so the last writes may be missing");
@@ -233,8 +238,10 @@ final class RollForward {
         for (var later = log.indexesAfter(index).iterator(); later.hasNext() && keys.size() < MAX_NAMED_KEYS; ) {
             Proposal.of(log.entry(later.nextLong())).request().flatten().forEach(request -> {
                 switch (request) {
-                    case Request.Put put -> keys.add(ByteString.copyFrom(put.key().toByteArray()));
-                    case Request.Delete delete -> keys.add(ByteString.copyFrom(delete.range().begin().toByteArray()));
+                    case Request.Put put ->
+                        keys.add(ByteString.copyFrom(put.key().toByteArray()));
+                    case Request.Delete delete ->
+                        keys.add(ByteString.copyFrom(delete.range().begin().toByteArray()));
                     default -> {}
                 }
             });
@@ -253,7 +260,8 @@ final class RollForward {
     /** Returns how the member's db differs, unless this result may be the one that is wrong. */
     Optional<String> difference() {
         return comparison
-                .filter(_ -> !doubts.containsKey(Outcome.Doubt.Kind.BASE) && !doubts.containsKey(Outcome.Doubt.Kind.REQUEST))
+                .filter(_ ->
+                        !doubts.containsKey(Outcome.Doubt.Kind.BASE) && !doubts.containsKey(Outcome.Doubt.Kind.REQUEST))
                 .flatMap(DatabaseComparison::difference);
     }
 
@@ -271,5 +279,4 @@ final class RollForward {
                 applier.buckets(index, log.term(index).orElse(base.term())));
         return SnapshotBuilder.build(base.file(), spool(), target, file);
     }
-
-    }
+}

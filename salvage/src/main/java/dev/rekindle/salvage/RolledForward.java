@@ -42,7 +42,10 @@ public record RolledForward(Outcome outcome, ReplayResult result, List<String> n
                         "RollForwardUnconfirmed",
                         String.join(
                                 "\n  ",
-                                Stream.of(List.of(member.path() + " gives a result that is in doubt:"), doubts(outcome), salvage.notes())
+                                Stream.of(
+                                                List.of(member.path() + " gives a result that is in doubt:"),
+                                                doubts(outcome),
+                                                salvage.notes())
                                         .flatMap(List::stream)
                                         .toList()),
                         "to restore it anyway, up to revision " + outcome.revision() + ", run: " + request.command()

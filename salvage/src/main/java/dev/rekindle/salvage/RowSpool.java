@@ -66,7 +66,8 @@ final class RowSpool implements ChangeSource, Closeable {
                 in.readFully(row);
                 changes.add(new Change(deletion, UnsafeByteOperations.unsafeWrap(row)));
             }
-            more = visitor.visit(new Batch(List.of(new LoggedRevision(number, changes)), List.of(), List.of(), Instant.EPOCH));
+            more = visitor.visit(
+                    new Batch(List.of(new LoggedRevision(number, changes)), List.of(), List.of(), Instant.EPOCH));
         }
     }
 

@@ -11,6 +11,7 @@ import dev.rekindle.salvage.base.Base;
 import dev.rekindle.salvage.base.BaseLink;
 import dev.rekindle.salvage.base.Carver;
 import dev.rekindle.salvage.base.MemberDatabase;
+import dev.rekindle.salvage.base.RestoredSnapshot;
 import dev.rekindle.salvage.wal.RaftLog;
 import dev.rekindle.source.BuildDirectory;
 import dev.rekindle.source.failure.CommandFailedException;
@@ -26,7 +27,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.rekindle.salvage.base.RestoredSnapshot;
 
 /**
  * Chooses the base with which the log reaches furthest, and builds the snapshot. Among equals it takes a backup, then an empty
@@ -122,7 +122,8 @@ public final class Salvage implements Closeable {
             notes.add("an exact result reaches revision " + exactRevision + ": --at-revision " + exactRevision);
         }
         if (options.atRevision().isEmpty() || best.isEmpty()) {
-            newerSource = options.backups().newerThan(outcome().map(Outcome::revision).orElse(0L), survivors.origin());
+            newerSource =
+                    options.backups().newerThan(outcome().map(Outcome::revision).orElse(0L), survivors.origin());
             newerSource.ifPresent(notes::add);
         }
     }
@@ -168,7 +169,8 @@ public final class Salvage implements Closeable {
                 .orElse(OptionalLong.empty());
     }
 
-    private Optional<String> tryBackup(Backups.Backup backup) throws IOException, CommandFailedException, InterruptedException {
+    private Optional<String> tryBackup(Backups.Backup backup)
+            throws IOException, CommandFailedException, InterruptedException {
         Base base;
         try {
             base = Base.of(Base.Kind.BACKUP, backup.name(), backup.opener().open(), backup.manifest());
@@ -185,16 +187,21 @@ public final class Salvage implements Closeable {
     }
 
     private void tryEmpty() throws IOException {
-        if (survivors.log().startsEmpty() && survivors.origin().receipt().isEmpty() && isPromising(0, Base.Kind.EMPTY)) {
+        if (survivors.log().startsEmpty()
+                && survivors.origin().receipt().isEmpty()
+                && isPromising(0, Base.Kind.EMPTY)) {
             Optional<String> _ = attempt(Base.empty());
         }
     }
 
     private void tryDatabases() throws IOException {
         for (MemberDatabase database : databases()) {
-            if (isPromising(database.unchecked().map(Base::index).orElse(survivors.log().last()), Base.Kind.DATABASE)) {
+            if (isPromising(
+                    database.unchecked().map(Base::index).orElse(survivors.log().last()), Base.Kind.DATABASE)) {
                 Optional<Base> base = database.valid().isPresent() ? database.valid() : database.previous();
-                Optional<String> refusal = base.isPresent() ? attempt(base.get()) : database.damage().map(what -> "it is damaged: " + what);
+                Optional<String> refusal = base.isPresent()
+                        ? attempt(base.get())
+                        : database.damage().map(what -> "it is damaged: " + what);
                 refusal.ifPresent(why -> passOver(database.path().toString(), why));
             }
         }
@@ -205,7 +212,8 @@ public final class Salvage implements Closeable {
         return survivors.members().stream()
                 .flatMap(member -> member.databases().stream())
                 .filter(MemberDatabase::exists)
-                .sorted(Comparator.comparingLong(each -> -each.unchecked().map(Base::index).orElse(0L)))
+                .sorted(Comparator.comparingLong(
+                        each -> -each.unchecked().map(Base::index).orElse(0L)))
                 .toList();
     }
 
@@ -214,7 +222,8 @@ public final class Salvage implements Closeable {
         open.add(directory::close);
         List<MemberDatabase> databases = databases();
         for (int i = 0; i < databases.size() && best.isEmpty(); i++) {
-            Optional<Base> base = Carver.carve(databases.get(i).path(), survivors.log(), directory.path().resolve("carved-" + i));
+            Optional<Base> base = Carver.carve(
+                    databases.get(i).path(), survivors.log(), directory.path().resolve("carved-" + i));
             if (base.isPresent()) {
                 open.add(base.get());
                 attempt(base.get()).ifPresent(why -> passOver(base.get().name(), why));
@@ -233,8 +242,9 @@ public final class Salvage implements Closeable {
             if (link.refusal().isPresent()) {
                 return link.refusal();
             }
-            Optional<RowSpool> spool =
-                    options.purpose() == Purpose.ESTIMATE ? Optional.empty() : Optional.of(new RowSpool(options.scratch()));
+            Optional<RowSpool> spool = options.purpose() == Purpose.ESTIMATE
+                    ? Optional.empty()
+                    : Optional.of(new RowSpool(options.scratch()));
             spool.ifPresent(open::add);
             var replay = new RollForward(base, survivors, spool);
             if (!link.endsWithLastEntry() && replay.lacksOwnLastEntry()) {
@@ -281,11 +291,15 @@ public final class Salvage implements Closeable {
             RaftLog log = survivors.log();
             String wal = log.last() == 0
                     ? "there is no WAL"
-                    : log.first() > 1 ? "the WAL starts at entry " + log.first() : "the WAL does not start with an empty db";
+                    : log.first() > 1
+                            ? "the WAL starts at entry " + log.first()
+                            : "the WAL does not start with an empty db";
             throw new ErrorReport(
                             ExitCode.SNAPSHOT,
                             "NothingToSalvage",
-                            Stream.concat(Stream.of("no base is usable: " + wal), notes.stream().filter(note -> !newerSource.equals(Optional.of(note))))
+                            Stream.concat(
+                                            Stream.of("no base is usable: " + wal),
+                                            notes.stream().filter(note -> !newerSource.equals(Optional.of(note))))
                                     .collect(Collectors.joining("\n  ")),
                             "",
                             "",
@@ -294,7 +308,9 @@ public final class Salvage implements Closeable {
         }
         Outcome outcome = best.get().outcome();
         if (outcome.isComplete() && outcome.revision() < options.atRevision().orElse(0)) {
-            throw ErrorReport.usage("the WAL ends at revision " + outcome.revision(), "omit --at-revision, or pass an earlier one")
+            throw ErrorReport.usage(
+                            "the WAL ends at revision " + outcome.revision(),
+                            "omit --at-revision, or pass an earlier one")
                     .asException();
         }
         return outcome;
@@ -302,7 +318,8 @@ public final class Salvage implements Closeable {
 
     private String adviceWithoutBase() {
         if (options.atRevision().isPresent()) {
-            return "pass --from with a backup from before revision " + options.atRevision().getAsLong();
+            return "pass --from with a backup from before revision "
+                    + options.atRevision().getAsLong();
         }
         return (options.backups().newestFirst().isEmpty() ? "pass --from with a backup" : "restore a backup as it is")
                 + (options.purpose() == Purpose.CARVE || databases().isEmpty()

@@ -73,11 +73,26 @@ public record SalvagedFile(Path file, Path manifest, ReplayResult result) {
         for (MemberDirectory member : survivors.members()) {
             time = Collections.max(List.of(time, member.lastWrite()));
         }
-        long id = survivors.members().getFirst().wal().metadata().map(WalMetadata::memberId).orElse(0L);
+        long id = survivors
+                .members()
+                .getFirst()
+                .wal()
+                .metadata()
+                .map(WalMetadata::memberId)
+                .orElse(0L);
         var source = new Manifest.Source(
-                survivors.origin().clusterId().map(Long::toHexString).or(report::clusterId).orElse("0"),
+                survivors
+                        .origin()
+                        .clusterId()
+                        .map(Long::toHexString)
+                        .or(report::clusterId)
+                        .orElse("0"),
                 Long.toHexString(id),
-                report.members().stream().filter(member -> member.id() == id).map(Member::name).findFirst().orElse(""),
+                report.members().stream()
+                        .filter(member -> member.id() == id)
+                        .map(Member::name)
+                        .findFirst()
+                        .orElse(""),
                 "",
                 report.clusterVersion().orElse(""),
                 outcome.revision(),
@@ -94,7 +109,8 @@ public record SalvagedFile(Path file, Path manifest, ReplayResult result) {
                                 Optional.empty()))
                         .toList());
         List<String> notes = Stream.concat(
-                        outcome.doubts().stream().map(Outcome.Doubt::text), outcome.stop().map(Object::toString).stream())
+                        outcome.doubts().stream().map(Outcome.Doubt::text),
+                        outcome.stop().map(Object::toString).stream())
                 .toList();
         return new Manifest(
                         Manifest.FORMAT,

@@ -16,8 +16,10 @@ import java.util.stream.Collectors;
 public record Survivors(List<MemberDirectory> members, BaseLink.Origin origin) {
     /** Joins the logs. The caller closes the directories. */
     public static Survivors of(List<MemberDirectory> members) throws IOException, CommandFailedException {
-        List<WalMetadata> ids = members.stream().flatMap(each -> each.wal().metadata().stream()).toList();
-        List<Long> clusters = ids.stream().map(WalMetadata::clusterId).distinct().toList();
+        List<WalMetadata> ids =
+                members.stream().flatMap(each -> each.wal().metadata().stream()).toList();
+        List<Long> clusters =
+                ids.stream().map(WalMetadata::clusterId).distinct().toList();
         if (clusters.size() > 1) {
             throw notTogether("the directories are of different clusters: "
                     + clusters.stream().map(Long::toHexString).collect(Collectors.joining(", ")));
@@ -30,7 +32,8 @@ public record Survivors(List<MemberDirectory> members, BaseLink.Origin origin) {
             return new Survivors(
                     List.copyOf(members),
                     new BaseLink.Origin(
-                            new RaftLog(members.stream().map(MemberDirectory::wal).toList()),
+                            new RaftLog(
+                                    members.stream().map(MemberDirectory::wal).toList()),
                             clusters.stream().findFirst(),
                             ids.stream().map(WalMetadata::memberId).collect(Collectors.toSet()),
                             receipt));
@@ -40,7 +43,8 @@ public record Survivors(List<MemberDirectory> members, BaseLink.Origin origin) {
     }
 
     private static CommandFailedException notTogether(String cause) {
-        return ErrorReport.usage(cause, "pass one directory at a time, and compare the results with rekindle snapshot diff")
+        return ErrorReport.usage(
+                        cause, "pass one directory at a time, and compare the results with rekindle snapshot diff")
                 .asException();
     }
 

@@ -166,8 +166,7 @@ final class BackupLoop {
                 .flatMap(manifest -> walDirectory().flatMap(path -> WalReach.of(path, manifest, etcd.clusterId())));
         checkWal();
         var schedule = new StaggeredSchedule(
-                planned.map(plan -> Timetable.of(plan.cron(), plan.zone())).orElse(task.timetable()),
-                etcd.slot());
+                planned.map(plan -> Timetable.of(plan.cron(), plan.zone())).orElse(task.timetable()), etcd.slot());
         Instant now = clock.instant();
         // Without any backup, one has been due since startup. Failures do not move that time.
         Instant due = newest.map(entry -> schedule.due(entry.time())).orElse(startedAt.isAfter(now) ? now : startedAt);

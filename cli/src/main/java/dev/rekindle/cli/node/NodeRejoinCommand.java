@@ -39,7 +39,8 @@ final class NodeRejoinCommand implements Subcommand {
 
     @Override
     public void run(Console console) throws Exception {
-        NodeRequest request = source.request(Optional.empty(), false, replaced, Optional.empty(), Optional.empty(), new RollForwardFlags());
+        NodeRequest request = source.request(
+                Optional.empty(), false, replaced, Optional.empty(), Optional.empty(), new RollForwardFlags());
         options.run(console, false, commands -> commands.rejoin(request));
     }
 }

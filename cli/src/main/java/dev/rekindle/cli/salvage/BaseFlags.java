@@ -39,7 +39,11 @@ final class BaseFlags implements AutoCloseable {
     String asTyped() {
         return source.filter(_ -> flags.from().isPresent())
                         .map(Source::place)
-                        .map(place -> " --from " + place.argument(Place.isUrl(flags.from().orElseThrow()) ? place.toString() : flags.from().orElseThrow()))
+                        .map(place -> " --from "
+                                + place.argument(
+                                        Place.isUrl(flags.from().orElseThrow())
+                                                ? place.toString()
+                                                : flags.from().orElseThrow()))
                         .orElse("")
                 + flags.keys().asTyped();
     }

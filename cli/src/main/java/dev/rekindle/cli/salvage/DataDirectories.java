@@ -20,7 +20,8 @@ record DataDirectories(List<MemberDirectory> members) implements Closeable {
     static DataDirectories open(List<Path> directories, List<Path> walDirs) throws IOException, CommandFailedException {
         if (!walDirs.isEmpty() && walDirs.size() != directories.size()) {
             throw ErrorReport.usage(
-                            "there are " + directories.size() + " data directories and " + walDirs.size() + " --wal-dir",
+                            "there are " + directories.size() + " data directories and " + walDirs.size()
+                                    + " --wal-dir",
                             "pass one --wal-dir for each, in the same order")
                     .asException();
         }
@@ -38,20 +39,24 @@ record DataDirectories(List<MemberDirectory> members) implements Closeable {
         }
     }
 
-    private static void requireMember(Path directory, Optional<Path> walDir) throws IOException, CommandFailedException {
+    private static void requireMember(Path directory, Optional<Path> walDir)
+            throws IOException, CommandFailedException {
         for (Path given : Stream.concat(Stream.of(directory), walDir.stream()).toList()) {
             if (!Files.isDirectory(given.toRealPath())) {
-                throw ErrorReport.usage(given + ": is not a directory", "pass etcd's --data-dir, which contains member/")
+                throw ErrorReport.usage(
+                                given + ": is not a directory", "pass etcd's --data-dir, which contains member/")
                         .asException();
             }
         }
         if (MemberDirectory.memberOf(directory).isEmpty() && walDir.isEmpty()) {
             EtcdDirectories below = EtcdDirectories.below(directory);
-            Optional<Path> found = Stream.concat(below.dataDirs().stream(), below.renamedMembers().stream()).findFirst();
+            Optional<Path> found = Stream.concat(below.dataDirs().stream(), below.renamedMembers().stream())
+                    .findFirst();
             throw ErrorReport.usage(
                             directory + ": has no data of etcd",
                             found.map(path -> "pass " + ShellWord.quote(path.toString()))
-                                    .orElse("pass etcd's --data-dir, which contains member/. If this is it, the data is gone: restore a backup"))
+                                    .orElse(
+                                            "pass etcd's --data-dir, which contains member/. If this is it, the data is gone: restore a backup"))
                     .asException();
         }
     }
@@ -61,7 +66,8 @@ record DataDirectories(List<MemberDirectory> members) implements Closeable {
         Path real = path.toRealPath();
         for (MemberDirectory member : members) {
             if (real.startsWith(member.path().toRealPath())
-                    || (Files.exists(member.walDir()) && real.startsWith(member.walDir().toRealPath()))) {
+                    || (Files.exists(member.walDir())
+                            && real.startsWith(member.walDir().toRealPath()))) {
                 return true;
             }
         }

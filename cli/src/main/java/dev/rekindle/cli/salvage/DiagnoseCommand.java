@@ -57,34 +57,47 @@ public final class DiagnoseCommand implements Subcommand {
     @Override
     public void run(Console console) throws Exception {
         Optional<LocalEtcd> node = controlPlane(nodeRoot.root(console));
-        Optional<EtcdMinor> installed = targetVersion.isPresent() ? EtcdMinor.parse(targetVersion.get()) : node.flatMap(LocalEtcd::version);
+        Optional<EtcdMinor> installed =
+                targetVersion.isPresent() ? EtcdMinor.parse(targetVersion.get()) : node.flatMap(LocalEtcd::version);
         if (targetVersion.isPresent() && installed.isEmpty()) {
-            throw ErrorReport.usage("--target-version is not of the form 3.6 or 3.6.4", "correct it").asException();
+            throw ErrorReport.usage("--target-version is not of the form 3.6 or 3.6.4", "correct it")
+                    .asException();
         }
-        Optional<Path> wal = walDir.or(() -> node.flatMap(etcd -> etcd.path("wal-dir").map(etcd.root()::resolve)));
-        Optional<Path> nodeBackups = node.map(etcd -> etcd.root().resolve(ControlPlaneNames.DIRECTORY)).filter(Files::isDirectory);
+        Optional<Path> wal =
+                walDir.or(() -> node.flatMap(etcd -> etcd.path("wal-dir").map(etcd.root()::resolve)));
+        Optional<Path> nodeBackups = node.map(etcd -> etcd.root().resolve(ControlPlaneNames.DIRECTORY))
+                .filter(Files::isDirectory);
         ScratchSpace scratch = ScratchSpace.of(Optional.empty(), console);
         try (from;
-                var opened = DataDirectories.open(List.of(directory), wal.stream().toList());
+                var opened =
+                        DataDirectories.open(List.of(directory), wal.stream().toList());
                 Salvage salvage = Salvage.plan(
                         Survivors.of(opened.members()),
                         new Salvage.Options(
-                                Salvage.Purpose.ESTIMATE, from.open(console, scratch, nodeBackups), OptionalLong.empty(), scratch.directory()))) {
+                                Salvage.Purpose.ESTIMATE,
+                                from.open(console, scratch, nodeBackups),
+                                OptionalLong.empty(),
+                                scratch.directory()))) {
             Diagnosis diagnosis = Diagnosis.of(salvage, installed);
             String operands = ShellWord.quote(directory.toString())
-                    + wal.map(path -> " --wal-dir " + ShellWord.quote(path.toString())).orElse("");
+                    + wal.map(path -> " --wal-dir " + ShellWord.quote(path.toString()))
+                            .orElse("");
             NextStep next = NextStep.of(
                     diagnosis,
                     salvage,
                     operands,
                     from.asTyped(),
                     node.map(etcd -> etcd.root().directory())
-                            .map(root -> root.getNameCount() == 0 ? "" : " --node-root " + ShellWord.quote(root.toString())));
+                            .map(root -> root.getNameCount() == 0
+                                    ? ""
+                                    : " --node-root " + ShellWord.quote(root.toString())));
             console.result(new DiagnosisOutput(diagnosis, salvage.outcome(), salvage.notes(), next));
             Optional<Finding> worst = diagnosis.worst();
             if (worst.isPresent()) {
                 Finding.Kind kind = worst.get().kind();
-                throw new ErrorReport(kind.exitCode(), kind.toString(), directory + " is not sound: " + kind, "", "", "").asException();
+                throw new ErrorReport(
+                                kind.exitCode(), kind.toString(), directory + " is not sound: " + kind, "", "", "")
+                        .asException();
             }
         }
     }

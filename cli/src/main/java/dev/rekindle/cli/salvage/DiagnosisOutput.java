@@ -16,25 +16,45 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The result of {@code diagnose}. */
-record DiagnosisOutput(Diagnosis diagnosis, Optional<Outcome> outcome, List<String> notes, NextStep next) implements CommandOutput {
+/** The result of {@code rekindle diagnose}. */
+record DiagnosisOutput(Diagnosis diagnosis, Optional<Outcome> outcome, List<String> notes, NextStep next)
+        implements CommandOutput {
     @Override
     public void writeText(TextOutput out) throws IOException {
         MemberDirectory member = diagnosis.member();
-        boolean damaged = diagnosis.worst().filter(worst -> worst.kind().exitCode() == ExitCode.SNAPSHOT).isPresent();
+        boolean damaged = diagnosis
+                .worst()
+                .filter(worst -> worst.kind().exitCode() == ExitCode.SNAPSHOT)
+                .isPresent();
         if (damaged) {
             out.line("First " + MemberDirectory.STOP_FIRST + ".");
         }
-        out.line(member.path() + ": " + (damaged ? "damaged" : diagnosis.worst().isPresent() ? "not damaged, but etcd does not work with it" : "sound"));
+        out.line(member.path() + ": "
+                + (damaged
+                        ? "damaged"
+                        : diagnosis.worst().isPresent() ? "not damaged, but etcd does not work with it" : "sound"));
         var facts = new KeyValueList();
-        diagnosis.findings().forEach(finding -> facts.add(finding.kind().exitCode() == ExitCode.DONE ? "  harmless" : "  found", Printable.sanitize(finding.message())));
-        member.wal().metadata().ifPresent(ids -> facts.add(
-                "  member",
-                Long.toHexString(ids.memberId()) + " of cluster " + Long.toHexString(ids.clusterId())
-                        + diagnosis.version().map(version -> ", etcd " + version).orElse("")));
-        member.database().unchecked().ifPresent(db -> facts.add("  db", "revision " + db.file().revision() + ", entry " + db.index()));
+        diagnosis
+                .findings()
+                .forEach(finding -> facts.add(
+                        finding.kind().exitCode() == ExitCode.DONE ? "  harmless" : "  found",
+                        Printable.sanitize(finding.message())));
+        member.wal()
+                .metadata()
+                .ifPresent(ids -> facts.add(
+                        "  member",
+                        Long.toHexString(ids.memberId()) + " of cluster " + Long.toHexString(ids.clusterId())
+                                + diagnosis
+                                        .version()
+                                        .map(version -> ", etcd " + version)
+                                        .orElse("")));
+        member.database()
+                .unchecked()
+                .ifPresent(db -> facts.add("  db", "revision " + db.file().revision() + ", entry " + db.index()));
         if (member.wal().last() > 0) {
-            facts.add("  WAL", "entries " + member.wal().first() + " to " + member.wal().last());
+            facts.add(
+                    "  WAL",
+                    "entries " + member.wal().first() + " to " + member.wal().last());
         }
         if (damaged) {
             facts.add("  can be saved", outcome.map(Outcome::summary).orElse("nothing that can be checked"));
@@ -44,7 +64,9 @@ record DiagnosisOutput(Diagnosis diagnosis, Optional<Outcome> outcome, List<Stri
                 notes.forEach(note -> facts.add("  note", note));
             }
         } else if (outcome.filter(each -> each.baseKind() == Base.Kind.DATABASE).isPresent()) {
-            facts.add("  not checked", "the values in the db, which has no checksums; --from compares them with a backup and the WAL");
+            facts.add(
+                    "  not checked",
+                    "the values in the db, which has no checksums; --from compares them with a backup and the WAL");
         }
         facts.print(out);
         if (!next.advice().isEmpty()) {
@@ -92,7 +114,10 @@ record DiagnosisOutput(Diagnosis diagnosis, Optional<Outcome> outcome, List<Stri
         json.writeNumberField("firstIndex", member.wal().first());
         json.writeNumberField("lastIndex", member.wal().last());
         json.writeNumberField("commitIndex", member.wal().commit());
-        OutcomeOutput.writeTexts(json, "damage", member.wal().damages().stream().map(Object::toString).toList());
+        OutcomeOutput.writeTexts(
+                json,
+                "damage",
+                member.wal().damages().stream().map(Object::toString).toList());
         json.writeEndObject();
         if (outcome.isPresent()) {
             json.writeObjectFieldStart("salvage");

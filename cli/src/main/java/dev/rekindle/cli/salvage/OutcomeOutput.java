@@ -22,7 +22,9 @@ record OutcomeOutput(Outcome outcome, List<String> notes) {
                 facts.add(
                         "  keys left",
                         keys(stop).limit(MAX_PRINTED_KEYS).collect(Collectors.joining(", "))
-                                + (stop.keys().size() > MAX_PRINTED_KEYS ? ", and more; -o json lists up to 1,000" : ""));
+                                + (stop.keys().size() > MAX_PRINTED_KEYS
+                                        ? ", and more; -o json lists up to 1,000"
+                                        : ""));
             }
         });
         notes.forEach(note -> facts.add("  note", note));
@@ -42,7 +44,10 @@ record OutcomeOutput(Outcome outcome, List<String> notes) {
         json.writeStringField("name", outcome.baseName());
         json.writeNumberField("revision", outcome.baseRevision());
         json.writeEndObject();
-        writeTexts(json, "doubts", outcome.doubts().stream().map(Outcome.Doubt::text).toList());
+        writeTexts(
+                json,
+                "doubts",
+                outcome.doubts().stream().map(Outcome.Doubt::text).toList());
         if (outcome.stop().isPresent()) {
             json.writeObjectFieldStart("stopped");
             json.writeStringField("cause", outcome.stop().get().cause());

@@ -51,30 +51,48 @@ import picocli.CommandLine.Parameters;
             "  rekindle salvage /var/lib/etcd --list --prefix /registry/namespaces/"
         })
 public final class SalvageCommand implements Subcommand {
-    @Parameters(arity = "1..*", paramLabel = "DATA-DIR", description = "The data directory of a stopped member, or a copy.")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "DATA-DIR",
+            description = "The data directory of a stopped member, or a copy.")
     private List<Path> directories = List.of();
 
-    @Option(names = "--to", paramLabel = "FILE", description = "The snapshot to write, which must not exist. Its manifest is written beside it.")
+    @Option(
+            names = "--to",
+            paramLabel = "FILE",
+            description = "The snapshot to write, which must not exist. Its manifest is written beside it.")
     private Optional<Path> to = Optional.empty();
 
     @Mixin
     private final BaseFlags from = new BaseFlags();
 
-    @Option(names = "--wal-dir", paramLabel = "DIR", description = "The WAL directory, if etcd has one. Once for each DATA-DIR.")
+    @Option(
+            names = "--wal-dir",
+            paramLabel = "DIR",
+            description = "The WAL directory, if etcd has one. Once for each DATA-DIR.")
     private List<Path> walDirs = List.of();
 
-    @Option(names = "--at-revision", paramLabel = "N", description = "Stop at this revision, such as the one before a mistake.")
+    @Option(
+            names = "--at-revision",
+            paramLabel = "N",
+            description = "Stop at this revision, such as the one before a mistake.")
     private Optional<Long> atRevision = Optional.empty();
 
-    @Option(names = "--list", description = "List the WAL's changes with their revisions, without values, and write no snapshot.")
+    @Option(
+            names = "--list",
+            description = "List the WAL's changes with their revisions, without values, and write no snapshot.")
     private boolean list;
 
-    @Option(names = "--prefix", paramLabel = "KEY", description = "With --list: only keys that start with this, as they are printed.")
+    @Option(
+            names = "--prefix",
+            paramLabel = "KEY",
+            description = "With --list: only keys that start with this, as they are printed.")
     private String prefix = "";
 
     @Option(
             names = "--carve",
-            description = "If no base is usable, take what rows the damaged db still has. Keys may be missing, old or revived.")
+            description =
+                    "If no base is usable, take what rows the damaged db still has. Keys may be missing, old or revived.")
     private boolean carve;
 
     @Override
@@ -90,7 +108,8 @@ public final class SalvageCommand implements Subcommand {
                 var members = DataDirectories.open(directories, walDirs)) {
             if (to.isPresent() && members.contain(space.directory())) {
                 throw ErrorReport.usage(
-                                to.get() + ": is in a directory that must stay unchanged", "write it elsewhere, best on another disk")
+                                to.get() + ": is in a directory that must stay unchanged",
+                                "write it elsewhere, best on another disk")
                         .asException();
             }
             var options = new Salvage.Options(
@@ -112,22 +131,28 @@ public final class SalvageCommand implements Subcommand {
     private void checkFlags() throws CommandFailedException {
         if (list == to.isPresent() || (list ? carve : !prefix.isEmpty())) {
             throw ErrorReport.usage(
-                            "expected either --to FILE or --list", "pass one of them. --carve goes with --to, and --prefix with --list")
+                            "expected either --to FILE or --list",
+                            "pass one of them. --carve goes with --to, and --prefix with --list")
                     .asException();
         }
         if (atRevision.filter(revision -> revision < 1).isPresent()) {
-            throw ErrorReport.usage("--at-revision must be at least 1", "find the revision with --list").asException();
+            throw ErrorReport.usage("--at-revision must be at least 1", "find the revision with --list")
+                    .asException();
         }
         if (to.isEmpty()) {
             return;
         }
         Path file = to.get();
         if (file.toString().equals("-") || Files.isDirectory(file) || !Files.isDirectory(directoryOf(file))) {
-            throw ErrorReport.usage(file + ": is not a file in an existing directory", "specify one").asException();
+            throw ErrorReport.usage(file + ": is not a file in an existing directory", "specify one")
+                    .asException();
         }
         for (Path written : List.of(file, SalvagedFile.manifestOf(file))) {
             if (Files.exists(written, LinkOption.NOFOLLOW_LINKS)) {
-                throw ErrorReport.of(ExitCode.TARGET, Reason.TARGET_NOT_EMPTY.toString(), written + ": already exists; choose another name")
+                throw ErrorReport.of(
+                                ExitCode.TARGET,
+                                Reason.TARGET_NOT_EMPTY.toString(),
+                                written + ": already exists; choose another name")
                         .asException();
             }
         }
@@ -145,11 +170,13 @@ public final class SalvageCommand implements Subcommand {
         console.result(new Changes(salvage, prefix));
     }
 
-    private static void write(Console console, Salvage salvage, ScratchSpace space, Path file) throws IOException, CommandFailedException {
+    private static void write(Console console, Salvage salvage, ScratchSpace space, Path file)
+            throws IOException, CommandFailedException {
         SalvagedFile written;
         try (var scratch = space.newDirectory();
                 var _ = console.progress("writing " + file)) {
-            written = SalvagedFile.write(salvage, file, scratch.path(), new Manifest.Tool("rekindle", ToolVersion.text()));
+            written = SalvagedFile.write(
+                    salvage, file, scratch.path(), new Manifest.Tool("rekindle", ToolVersion.text()));
         }
         Outcome outcome = salvage.require();
         console.result(new Written(written, new OutcomeOutput(outcome, salvage.notes())));
@@ -157,10 +184,12 @@ public final class SalvageCommand implements Subcommand {
             throw new ErrorReport(
                             ExitCode.TARGET,
                             outcome.isComplete() ? "SalvageNotExact" : "SalvageIncomplete",
-                            file + " is written, but it is " + (outcome.isComplete() ? outcome.label() : "not complete"),
+                            file + " is written, but it is "
+                                    + (outcome.isComplete() ? outcome.label() : "not complete"),
                             "",
                             "",
-                            "check its keys before you restore it: rekindle snapshot ls " + ShellWord.quote(file.toString()))
+                            "check its keys before you restore it: rekindle snapshot ls "
+                                    + ShellWord.quote(file.toString()))
                     .asException();
         }
     }
@@ -217,7 +246,8 @@ public final class SalvageCommand implements Subcommand {
 
         @Override
         public void writeText(TextOutput out) throws IOException {
-            var table = new Table(out, Table.Column.right("REVISION"), Table.Column.left("OPERATION"), Table.Column.left("KEY"));
+            var table = new Table(
+                    out, Table.Column.right("REVISION"), Table.Column.left("OPERATION"), Table.Column.left("KEY"));
             forEach((revision, operation, key) -> table.row(Long.toString(revision), operation, key));
             table.end();
         }

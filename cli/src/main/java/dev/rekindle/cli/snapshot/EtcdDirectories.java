@@ -1,5 +1,6 @@
 package dev.rekindle.cli.snapshot;
 
+import dev.rekindle.salvage.wal.Wal;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import dev.rekindle.salvage.wal.Wal;
 
 /**
  * etcd's directories below a given one, nearest first. The search follows symbolic links and skips what it may not read.

@@ -258,7 +258,11 @@ public final class RestoreFlags {
                 token,
                 target,
                 new Content.FromSnapshot(
-                        from, member, acceptance(input.expectations(), input.trailer()), bump(), password.reset(member, console)));
+                        from,
+                        member,
+                        acceptance(input.expectations(), input.trailer()),
+                        bump(),
+                        password.reset(member, console)));
         var warnings = new ArrayList<>(input.shown());
         Consumer<String> warn = warning -> {
             warnings.add(warning);
@@ -358,7 +362,8 @@ public final class RestoreFlags {
                 && String.valueOf(e.getMessage()).contains("set existing-data")) {
             return error.firstSentence()
                     .withNext(dropped.get()
-                                    .map(newer -> "it " + newer + ". To keep them, use rekindle restore --roll-forward. Or ")
+                                    .map(newer ->
+                                            "it " + newer + ". To keep them, use rekindle restore --roll-forward. Or ")
                                     .orElse("")
                             + "choose another --data-dir, or archive the old data with --existing-data archive");
         }

@@ -42,7 +42,10 @@ public final class RollForwardFlags {
                             "stop with --at-revision; rekindle salvage --list shows the revisions")
                     .asException();
         }
-        if (rollForward && point.flatMap(TypedPoint::revision).filter(revision -> revision < 1).isPresent()) {
+        if (rollForward
+                && point.flatMap(TypedPoint::revision)
+                        .filter(revision -> revision < 1)
+                        .isPresent()) {
             throw ErrorReport.usage("--at-revision must be at least 1", "rekindle salvage --list shows the revisions")
                     .asException();
         }

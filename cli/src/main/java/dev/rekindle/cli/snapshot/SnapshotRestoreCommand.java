@@ -117,7 +117,11 @@ final class SnapshotRestoreCommand implements Subcommand {
         Optional<LocalManifest> choice =
                 isFile ? LocalManifest.of(Path.of(source), manifest) : LocalManifest.named(manifest);
         try {
-            flags.restore(console, from, choice.map(LocalManifest::manifest), skipHashCheck ? TrailerPolicy.IGNORED : TrailerPolicy.REQUIRED);
+            flags.restore(
+                    console,
+                    from,
+                    choice.map(LocalManifest::manifest),
+                    skipHashCheck ? TrailerPolicy.IGNORED : TrailerPolicy.REQUIRED);
         } catch (CommandFailedException e) {
             throw choice.map(used -> used.explain(e)).orElse(e);
         }

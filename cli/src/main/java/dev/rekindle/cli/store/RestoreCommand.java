@@ -104,7 +104,8 @@ final class RestoreCommand implements Subcommand {
             throw ErrorReport.usage("--roll-forward and --replay-increments are mutually exclusive", "pass one of them")
                     .asException();
         }
-        OptionalLong revision = point.flatMap(TypedPoint::revision).map(OptionalLong::of).orElse(OptionalLong.empty());
+        OptionalLong revision =
+                point.flatMap(TypedPoint::revision).map(OptionalLong::of).orElse(OptionalLong.empty());
         if (from.from().or(() -> latest).isEmpty() && from.keys().recoveryFile().isEmpty()) {
             flags.rollForward(console, new RollForwardSource(Optional.empty(), "", revision, own.allowsUnconfirmed()));
             return;
@@ -112,8 +113,11 @@ final class RestoreCommand implements Subcommand {
         Place named = from.place("--latest", latest);
         Place place = latest.isPresent() ? named.asDirectory() : named;
         try (var source = new Source(place, console)) {
-            String typed = " --from " + place.argument(place.toString()) + from.keys().asTyped();
-            if (!place.isDirectory() && place.isStored() && place.keys().verifier().isPresent()) {
+            String typed =
+                    " --from " + place.argument(place.toString()) + from.keys().asTyped();
+            if (!place.isDirectory()
+                    && place.isStored()
+                    && place.keys().verifier().isPresent()) {
                 // A salvage also takes a snapshot without a manifest, which nobody has signed.
                 SelectedSnapshot _ = others.select(source, Selector.LATEST);
             }

@@ -282,8 +282,9 @@ final class Clients {
 
     /** Finds root's password in an etcd that may have an earlier state, in which the login may also be off. */
     void useAnyOf(List<String> rootPasswords) {
-        Optional<String> valid =
-                rootPasswords.stream().filter(password -> canLogIn(ROOT, password)).findFirst();
+        Optional<String> valid = rootPasswords.stream()
+                .filter(password -> canLogIn(ROOT, password))
+                .findFirst();
         valid.ifPresent(password -> passwords.put(ROOT, password));
         setLogin(valid.isPresent());
     }

@@ -136,8 +136,10 @@ record ClusterScene(
                 Map<String, Object> put = Clients.putOf(UNCOMMITTED + i, "x".repeat(2000));
                 writers.execute(() -> clients.send(0, Clients.ROOT, "/kv/put", put));
             }
-            Await.until("the lone leader's entries", Duration.ofMinutes(1), () -> IntStream.range(0, 3)
-                    .allMatch(i -> wal.contains(UNCOMMITTED + i)));
+            Await.until(
+                    "the lone leader's entries",
+                    Duration.ofMinutes(1),
+                    () -> IntStream.range(0, 3).allMatch(i -> wal.contains(UNCOMMITTED + i)));
             leader.kill();
         }
     }
@@ -154,8 +156,12 @@ record ClusterScene(
         clients.root("/maintenance/transfer-leadership", Map.of("targetID", id));
         clients.focus(member);
         // etcd refuses until the members have been connected for five seconds.
-        Await.pollSlowly("the removal", Duration.ofMinutes(1), () -> !member.isAlive()
-                || clients.send(0, Clients.ROOT, "/cluster/member/remove", Map.of("ID", id)).ok());
+        Await.pollSlowly(
+                "the removal",
+                Duration.ofMinutes(1),
+                () -> !member.isAlive()
+                        || clients.send(0, Clients.ROOT, "/cluster/member/remove", Map.of("ID", id))
+                                .ok());
         member.awaitExit(Duration.ofMinutes(1));
     }
 
@@ -176,7 +182,9 @@ record ClusterScene(
     private static List<Path> copy(List<EtcdProcess> members, Path root) throws IOException {
         var copies = new ArrayList<Path>();
         for (EtcdProcess member : members) {
-            copies.add(DataDirs.copy(member.dataDir(), Files.createTempDirectory(root, member.plan().name())));
+            copies.add(DataDirs.copy(
+                    member.dataDir(),
+                    Files.createTempDirectory(root, member.plan().name())));
         }
         return copies;
     }

@@ -48,11 +48,13 @@ record Contents(
             var rows = new ArrayList<History.Row>();
             stored.forEach((key, value) -> {
                 Proto kv = Proto.of(value);
-                rows.add(new History.Row(kv.text(1), number(key), kv.number(2), kv.number(4), kv.text(5), kv.number(6)));
+                rows.add(
+                        new History.Row(kv.text(1), number(key), kv.number(2), kv.number(4), kv.text(5), kv.number(6)));
             });
             var leases = new TreeMap<Long, Long>();
             bucket(file, "lease")
-                    .forEach((id, lease) -> leases.put(number(id), Proto.of(lease).number(2)));
+                    .forEach((id, lease) ->
+                            leases.put(number(id), Proto.of(lease).number(2)));
             return new Contents(
                     rows,
                     stored,
@@ -74,7 +76,9 @@ record Contents(
     void assertSameAs(Contents expected) {
         assertThat(compacted).as("compaction revision").isEqualTo(expected.compacted);
         assertSameRows("rows", rows, expected.rows);
-        assertThat(stored.equals(expected.stored)).as("rows are byte for byte equal").isTrue();
+        assertThat(stored.equals(expected.stored))
+                .as("rows are byte for byte equal")
+                .isTrue();
         assertSameStateAs(expected);
     }
 

@@ -60,7 +60,8 @@ final class DataDirs {
 
     static List<Path> files(Path directory, String suffix) throws IOException {
         try (Stream<Path> all = Files.walk(directory)) {
-            return all.filter(file -> Files.isRegularFile(file) && file.toString().endsWith(suffix))
+            return all.filter(
+                            file -> Files.isRegularFile(file) && file.toString().endsWith(suffix))
                     .sorted()
                     .toList();
         }

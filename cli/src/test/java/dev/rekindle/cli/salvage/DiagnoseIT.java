@@ -72,7 +72,9 @@ class DiagnoseIT {
 
         // etcd 3.7 does not read its .snap files.
         boolean unused = damage == Damage.SNAP_FILES_GONE && version.atLeast(EtcdVersion.V3_7);
-        assertThat(String.join(" ", SalvageRun.kinds(diagnosis))).as("%s", diagnosis).isEqualTo(unused ? "" : damage.finding);
+        assertThat(String.join(" ", SalvageRun.kinds(diagnosis)))
+                .as("%s", diagnosis)
+                .isEqualTo(unused ? "" : damage.finding);
         assertThat(diagnosis.exit()).isEqualTo(damage.isHarmless() ? 0 : 20);
         result.assertIs(damage.base.equals("backup") ? "exact" : "unconfirmed", damage.base)
                 .assertHas(scene.truth(), damage.leavesEndOfWal())
@@ -102,7 +104,9 @@ class DiagnoseIT {
 
         CommandLineRun diagnosis = SalvageRun.diagnose(data);
 
-        assertThat(String.join(" ", SalvageRun.kinds(diagnosis))).as("%s", diagnosis).isEqualTo(damage.finding);
+        assertThat(String.join(" ", SalvageRun.kinds(diagnosis)))
+                .as("%s", diagnosis)
+                .isEqualTo(damage.finding);
         boolean wholeWal = damage.isHarmless() || damage.finding.startsWith("Database");
         SalvageRun.of(scratch, data)
                 .assertIs(wholeWal ? "exact" : "unconfirmed", wholeWal ? "empty" : "database")
@@ -121,7 +125,10 @@ class DiagnoseIT {
             while (clients.send(0, Clients.ROOT, "/kv/put", large).ok()) {
                 clients.flush();
             }
-            Await.until("the alarm", Duration.ofMinutes(1), () -> !etcd.api().maintenance().alarms().isEmpty());
+            Await.until(
+                    "the alarm",
+                    Duration.ofMinutes(1),
+                    () -> !etcd.api().maintenance().alarms().isEmpty());
             assertThat(clients.send(0, Clients.ROOT, "/kv/put", Clients.putOf("/refused", ""))
                             .ok())
                     .isFalse();

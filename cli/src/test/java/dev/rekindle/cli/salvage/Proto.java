@@ -18,7 +18,9 @@ record Proto(Map<Integer, Long> numbers, Map<Integer, List<String>> texts) {
                 message.numbers.put(tag >> 3, number);
             } else {
                 int end = in.position() + (int) number;
-                message.texts.computeIfAbsent(tag >> 3, _ -> new ArrayList<>()).add(bytes.substring(in.position(), end));
+                message.texts
+                        .computeIfAbsent(tag >> 3, _ -> new ArrayList<>())
+                        .add(bytes.substring(in.position(), end));
                 in.position(end);
             }
         }

@@ -176,7 +176,10 @@ final class RandomLoad {
 
     private Map<String, Object> transaction(String user, int depth) {
         return Map.of(
-                "compare", Stream.generate(() -> compare(user)).limit(random.nextInt(3)).toList(),
+                "compare",
+                        Stream.generate(() -> compare(user))
+                                .limit(random.nextInt(3))
+                                .toList(),
                 "success", operations(user, depth),
                 "failure", operations(user, depth));
     }

@@ -43,7 +43,8 @@ class SalvageClusterIT {
             SalvageRun result = SalvageRun.of(scratch, minority, "--from", scene.store());
 
             result.assertIs("unconfirmed", "backup").assertHas(truth).assertTrueTo(scene.history());
-            assertThat(result.exactRevision()).isBetween(scene.newLeader().truth().revision(), truth.revision() - 1);
+            assertThat(result.exactRevision())
+                    .isBetween(scene.newLeader().truth().revision(), truth.revision() - 1);
         }
         for (Path dataDir : scene.rejoined().dataDirs()) {
             SalvageRun.diagnose(dataDir).orFail();
@@ -56,7 +57,8 @@ class SalvageClusterIT {
         ClusterScene scene = ClusterScene.of(version);
         List<Path> data = scene.newLeader().withoutDatabases(scratch);
 
-        for (List<Path> majority : List.of(data, data.subList(0, 2), data.subList(0, 2).reversed())) {
+        for (List<Path> majority :
+                List.of(data, data.subList(0, 2), data.subList(0, 2).reversed())) {
             SalvageRun.of(scratch, majority)
                     .assertIs("exact", "empty")
                     .assertHas(scene.newLeader().truth());
@@ -96,7 +98,8 @@ class SalvageClusterIT {
     void doesNotJoinAReplacedTailToLaterEntries(EtcdVersion version) throws IOException {
         ClusterScene scene = ClusterScene.of(version);
         List<Path> data = scene.rejoined().withoutDatabases(scratch);
-        WalFile.Frame tail = WalFile.of(scene.deposed().dataDirs().getFirst()).entries().getLast();
+        WalFile.Frame tail =
+                WalFile.of(scene.deposed().dataDirs().getFirst()).entries().getLast();
         WalFile wal = WalFile.of(data.get(0));
         for (WalFile.Frame entry : wal.entries()) {
             if (entry.term() > tail.term() && entry.index() <= tail.index()) {
@@ -107,7 +110,9 @@ class SalvageClusterIT {
         SalvageRun alone = SalvageRun.of(scratch, data.get(0)).assertTrueTo(scene.history());
 
         assertThat(alone.run().exit()).isEqualTo(30);
-        SalvageRun.of(scratch, data).assertIs("exact", "empty").assertHas(scene.rejoined().truth());
+        SalvageRun.of(scratch, data)
+                .assertIs("exact", "empty")
+                .assertHas(scene.rejoined().truth());
     }
 
     @ParameterizedTest
@@ -119,7 +124,9 @@ class SalvageClusterIT {
         for (int i = 0; i < 3; i++) {
             WalFile wal = WalFile.of(data.get(i));
             wal.zero(wal.entryWith(lost.get(i)));
-            assertThat(SalvageRun.of(scratch, data.get(i)).assertTrueTo(scene.history()).isComplete())
+            assertThat(SalvageRun.of(scratch, data.get(i))
+                            .assertTrueTo(scene.history())
+                            .isComplete())
                     .isFalse();
         }
 
@@ -139,7 +146,9 @@ class SalvageClusterIT {
 
         SalvageRun alone = SalvageRun.of(scratch, data.get(0), "--from", scene.store());
 
-        assertThat(alone.assertTrueTo(scene.history()).isComplete()).as("%s", alone).isFalse();
+        assertThat(alone.assertTrueTo(scene.history()).isComplete())
+                .as("%s", alone)
+                .isFalse();
         SalvageRun.of(scratch, data.get(0), "--from", scene.laterBackup())
                 .assertHas(truth)
                 .assertTrueTo(scene.history());
@@ -165,7 +174,8 @@ class SalvageClusterIT {
     @EnumSource
     void countsNoLearnerAsAVoter(EtcdVersion version) throws IOException {
         try (ClusterPlan plan = ClusterPlan.loopback(2);
-                EtcdProcess voter = DataDirs.etcd(version).plan(plan.members().get(0)).start()) {
+                EtcdProcess voter =
+                        DataDirs.etcd(version).plan(plan.members().get(0)).start()) {
             var clients = new Clients(voter);
             clients.putMany("/before/", 3);
             voter.api().members().add(plan.members().get(1).peerUrl(), EtcdMember.Role.LEARNER);

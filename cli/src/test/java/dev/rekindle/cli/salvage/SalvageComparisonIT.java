@@ -40,8 +40,10 @@ class SalvageComparisonIT {
         Scene scene = Scene.of(version);
         long all = kept(scene, scene.truth().keys());
         System.out.printf(
-                "%n%s: %d writes, of which the backup has %d%n%n", version, all, kept(scene, Contents.of(scene.snapshot()).keys()));
-        System.out.println("| damage | etcd | --force-new-cluster | etcdutl | revert-meta-page | salvage | with backup |");
+                "%n%s: %d writes, of which the backup has %d%n%n",
+                version, all, kept(scene, Contents.of(scene.snapshot()).keys()));
+        System.out.println(
+                "| damage | etcd | --force-new-cluster | etcdutl | revert-meta-page | salvage | with backup |");
         System.out.println("|---|---|---|---|---|---|---|");
         for (Damage damage : Damage.values()) {
             SalvageRun alone = SalvageRun.of(scratch, damage.copyOf(scene, scratch));
@@ -108,7 +110,8 @@ class SalvageComparisonIT {
             }
         }
         // A missing key is no proof that a later deletion was kept.
-        long newest = keys.values().stream().mapToLong(History.Row::revision).max().orElse(0);
+        long newest =
+                keys.values().stream().mapToLong(History.Row::revision).max().orElse(0);
         return scene.history().rows().stream()
                 .filter(row -> row.revision() <= newest)
                 .collect(Collectors.groupingBy(History.Row::revision))

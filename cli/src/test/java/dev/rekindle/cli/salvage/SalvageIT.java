@@ -126,7 +126,8 @@ class SalvageIT {
                 .flatMap(seed -> Stream.of(EtcdVersion.values()).map(version -> Arguments.of(version, seed)));
     }
 
-    private List<SalvageRun> salvageFromManyBackups(EtcdVersion version, int seed, boolean disputed) throws IOException {
+    private List<SalvageRun> salvageFromManyBackups(EtcdVersion version, int seed, boolean disputed)
+            throws IOException {
         EtcdBuilder builder = DataDirs.etcd(version);
         if (seed % 2 == 1) {
             Path key = Files.writeString(scratch.resolve("token.key"), "signs the tokens");
@@ -153,7 +154,8 @@ class SalvageIT {
 
             var results = new ArrayList<SalvageRun>();
             for (Path backup : backups) {
-                SalvageRun result = SalvageRun.of(scratch, data, "--from", backup).assertTrueTo(history);
+                SalvageRun result =
+                        SalvageRun.of(scratch, data, "--from", backup).assertTrueTo(history);
                 results.add(result.label().equals("exact") ? result.assertHas(truth) : result);
             }
             return results;
@@ -176,7 +178,8 @@ class SalvageIT {
         long middle = scene.revisionOf(Scene.MIDDLE);
         assertThat(scene.truth().compacted()).isGreaterThan(middle);
 
-        for (long revision : List.of(2L, backup - 1, backup, backup + 1, middle, scene.truth().revision())) {
+        for (long revision : List.of(
+                2L, backup - 1, backup, backup + 1, middle, scene.truth().revision())) {
             SalvageRun result = SalvageRun.of(scratch, data, "--from", scene.store(), "--at-revision", revision);
 
             result.assertIs("exact", revision < backup ? "empty" : "backup").assertTrueTo(scene.history());
@@ -205,7 +208,10 @@ class SalvageIT {
                     .at("/changes/9");
             assertThat(last.path("operation").asText()).isEqualTo("delete");
             SalvageRun result = SalvageRun.of(
-                    scratch, etcd.dataDir(), "--at-revision", last.path("revision").asLong() - 1);
+                    scratch,
+                    etcd.dataDir(),
+                    "--at-revision",
+                    last.path("revision").asLong() - 1);
 
             assertThat(result.assertIs("exact", "empty").contents().keys()).isEqualTo(before);
         }

@@ -92,7 +92,8 @@ class SalvageKillIT {
                 try (TemporaryDirectory copies = TemporaryDirectory.create("killed")) {
                     var arguments = new ArrayList<Object>();
                     for (EtcdProcess member : cluster.members()) {
-                        Path copy = DataDirs.copy(member.dataDir(), copies.directory(member.plan().name()));
+                        Path copy = DataDirs.copy(
+                                member.dataDir(), copies.directory(member.plan().name()));
                         Damage.OF_DATABASE
                                 .get(random.nextInt(Damage.OF_DATABASE.size()))
                                 .applyTo(copy);
@@ -105,7 +106,10 @@ class SalvageKillIT {
                     cluster.restart();
                     clients.connect(cluster.members());
                     check(result, clients, size);
-                    counts.merge("%s, %d members, %s from %s".formatted(version, size, result.label(), result.base()), 1, Integer::sum);
+                    counts.merge(
+                            "%s, %d members, %s from %s".formatted(version, size, result.label(), result.base()),
+                            1,
+                            Integer::sum);
                 }
             }
             writes += clients.acknowledged().size();

@@ -29,9 +29,8 @@ class SalvageLongWalIT {
     @ParameterizedTest
     @EnumSource
     void readsAcrossFilesAsFarAsTheyReach(EtcdVersion version) throws IOException {
-        try (EtcdProcess etcd = DataDirs.etcd(version)
-                .flags("--max-request-bytes=" + (4 << 20))
-                .start()) {
+        try (EtcdProcess etcd =
+                DataDirs.etcd(version).flags("--max-request-bytes=" + (4 << 20)).start()) {
             var clients = new Clients(etcd);
             var load = new RandomLoad(clients, Seed.of(5));
             var backups = new ArrayList<Path>();
@@ -94,7 +93,8 @@ class SalvageLongWalIT {
 
         DataDirs.delete(data, ".snap");
         CommandLineRun diagnosis = SalvageRun.diagnose(data);
-        try (EtcdProcess etcd = DataDirs.etcd(version).plan(old.plan()).dataDir(data).launch()) {
+        try (EtcdProcess etcd =
+                DataDirs.etcd(version).plan(old.plan()).dataDir(data).launch()) {
             // From 3.7 on, etcd takes the position of its raft snapshot from the WAL.
             if (version.atLeast(EtcdVersion.V3_7)) {
                 assertThat(new Clients(etcd.awaitReady()).keys()).isEqualTo(truth.keys());

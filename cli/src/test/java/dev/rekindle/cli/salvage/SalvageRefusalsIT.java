@@ -53,7 +53,8 @@ class SalvageRefusalsIT {
         SalvageRun nothing = SalvageRun.of(scratch, other.copyWithoutDatabase(scratch), "--from", scene.store());
         assertThat(nothing.run().exit()).isEqualTo(20);
         assertThat(nothing.json().at("/error/reason").asText()).isEqualTo("NothingToSalvage");
-        assertThat(SalvageRun.of(scratch, data, other.copy(scratch)).run().exit()).isEqualTo(40);
+        assertThat(SalvageRun.of(scratch, data, other.copy(scratch)).run().exit())
+                .isEqualTo(40);
     }
 
     /** A restore with the old name, URL and token keeps all IDs, and starts the index and the term again. */
@@ -141,15 +142,21 @@ class SalvageRefusalsIT {
                                 List.of("--initial-advertise-peer-urls", plan.peerUrl()),
                                 source.equals(store) ? List.of("--bump-revision=1000", "--mark-compacted") : List.of())
                         .orFail();
-                try (EtcdProcess etcd = DataDirs.etcd(version).plan(plan).dataDir(restored).start()) {
+                try (EtcdProcess etcd =
+                        DataDirs.etcd(version).plan(plan).dataDir(restored).start()) {
                     var clients = new Clients(etcd);
                     clients.putMany("/a/", 5);
                     etcd.api().deletePrefix("/a/1");
-                    Contents truth = Contents.of(clients.snapshot(restored.resolveSibling(restored.getFileName() + ".db")));
+                    Contents truth =
+                            Contents.of(clients.snapshot(restored.resolveSibling(restored.getFileName() + ".db")));
                     Path data = DataDirs.withoutDatabase(restored, Files.createTempDirectory(scratch, "data"));
 
-                    SalvageRun.of(scratch, data, "--from", source).assertHas(truth).assertIs("exact", "restored");
-                    assertThat(SalvageRun.of(scratch, data, "--from", source.equals(store) ? plain : store).run().exit())
+                    SalvageRun.of(scratch, data, "--from", source)
+                            .assertHas(truth)
+                            .assertIs("exact", "restored");
+                    assertThat(SalvageRun.of(scratch, data, "--from", source.equals(store) ? plain : store)
+                                    .run()
+                                    .exit())
                             .isEqualTo(20);
                 }
             }
@@ -236,7 +243,8 @@ class SalvageRefusalsIT {
     void passesOverItsOwnResultEvenWithoutTheManifest(EtcdVersion version) throws IOException {
         Scene scene = Scene.restored(version);
         Path data = scene.copy(scratch);
-        Path exact = SalvageRun.of(scratch, data, "--from", scene.store(), "--at-revision", scene.revisionOf(Scene.MIDDLE))
+        Path exact = SalvageRun.of(
+                        scratch, data, "--from", scene.store(), "--at-revision", scene.revisionOf(Scene.MIDDLE))
                 .assertIs("exact", "backup")
                 .file();
         Path unconfirmed = SalvageRun.of(scratch, Damage.VALUE_CHANGED.copyOf(scene, scratch))
@@ -244,7 +252,9 @@ class SalvageRefusalsIT {
                 .file();
 
         for (Path file : List.of(exact, unconfirmed)) {
-            for (Path backup : List.of(file, Files.copy(file, Files.createTempDirectory(scratch, "bare").resolve("db")))) {
+            for (Path backup : List.of(
+                    file,
+                    Files.copy(file, Files.createTempDirectory(scratch, "bare").resolve("db")))) {
                 SalvageRun result = SalvageRun.of(scratch, data, "--from", backup);
 
                 result.assertIs("unconfirmed", "database").assertHas(scene.truth());
@@ -282,7 +292,8 @@ class SalvageRefusalsIT {
 
             etcd.kill();
             Files.writeString(file, "mine");
-            assertThat(SalvageRun.readOnly("salvage", etcd.dataDir(), "--to", file).exit())
+            assertThat(SalvageRun.readOnly("salvage", etcd.dataDir(), "--to", file)
+                            .exit())
                     .isEqualTo(30);
             assertThat(scratch.toFile().list()).containsExactly("salvaged.db");
         }

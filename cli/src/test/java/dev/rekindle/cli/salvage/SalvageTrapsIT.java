@@ -61,7 +61,8 @@ class SalvageTrapsIT {
         WalFile wal = WalFile.of(data);
         wal.zero(wal.entryWith("/0/burst4"));
 
-        SalvageRun result = SalvageRun.of(scratch, data, "--from", scene.store()).assertTrueTo(scene.history());
+        SalvageRun result =
+                SalvageRun.of(scratch, data, "--from", scene.store()).assertTrueTo(scene.history());
 
         assertThat(result.isComplete()).as("%s", result).isFalse();
         assertThat(result.exactRevision()).isEqualTo(scene.revisionOf("/0/burst4") - 1);
@@ -155,7 +156,8 @@ class SalvageTrapsIT {
             clients.putMany("/after/", 2);
             Contents truth = Contents.of(clients.snapshot(scratch.resolve("truth.db")));
 
-            SalvageRun result = SalvageRun.of(scratch, DataDirs.withoutDatabase(etcd.dataDir(), scratch.resolve("data")));
+            SalvageRun result =
+                    SalvageRun.of(scratch, DataDirs.withoutDatabase(etcd.dataDir(), scratch.resolve("data")));
 
             // From 3.7 on, all members refuse it, also in a replay.
             boolean disputed = !version.atLeast(EtcdVersion.V3_7);
@@ -210,7 +212,8 @@ class SalvageTrapsIT {
             }
             assertThat(answers).containsOnly(true, false);
 
-            SalvageRun result = SalvageRun.of(scratch, DataDirs.withoutDatabase(etcd.dataDir(), scratch.resolve("data")));
+            SalvageRun result =
+                    SalvageRun.of(scratch, DataDirs.withoutDatabase(etcd.dataDir(), scratch.resolve("data")));
 
             assertThat(result.assertIs("unconfirmed", "empty").exactRevision()).isEqualTo(before);
         }
@@ -245,7 +248,8 @@ class SalvageTrapsIT {
             clients.root("/lease/grant", Map.of("ID", -5, "TTL", 7200));
             clients.put("/before", "");
             etcd.restart();
-            Clients.Answer put = clients.decide(Clients.ROOT, "/kv/put", Map.of("key", Clients.bytes("/a"), "lease", -5));
+            Clients.Answer put =
+                    clients.decide(Clients.ROOT, "/kv/put", Map.of("key", Clients.bytes("/a"), "lease", -5));
             assertThat(put.ok()).isEqualTo(version != EtcdVersion.V3_4);
             clients.put("/after", "");
 
@@ -285,7 +289,8 @@ class SalvageTrapsIT {
 
             for (int shift : List.of(-8, -2, -1, 1, 2, 4)) {
                 Path shifted = Files.write(scratch.resolve("shifted" + shift), withShiftedIndex(backup, shift));
-                SalvageRun result = SalvageRun.of(scratch, data, "--from", shifted).assertTrueTo(history);
+                SalvageRun result =
+                        SalvageRun.of(scratch, data, "--from", shifted).assertTrueTo(history);
                 assertThat(result.exactRevision()).as("%s", result).isEqualTo(history.revision());
             }
         }
@@ -335,7 +340,8 @@ class SalvageTrapsIT {
             int start = other.entryWith("/before/3").start();
             int end = start;
             for (int i = 0; i < 8; i++) {
-                end = other.append(Proto.field(4, Proto.field(1, "/forged/" + i))).end();
+                end = other.append(Proto.field(4, Proto.field(1, "/forged/" + i)))
+                        .end();
             }
             String records = new String(other.read(), start, end - start, ISO_8859_1);
             // One of the eight copies is aligned as records are.
@@ -370,7 +376,8 @@ class SalvageTrapsIT {
                     Await.until(
                             "the cluster version",
                             Duration.ofMinutes(1),
-                            () -> etcd.log().matches("(?s).*enabled capabilities for version[^\n]*" + version.minor() + ".*"));
+                            () -> etcd.log()
+                                    .matches("(?s).*enabled capabilities for version[^\n]*" + version.minor() + ".*"));
                     if (!clients.hasLogin()) {
                         clients.enableLogin();
                     }

@@ -112,10 +112,13 @@ record Scene(
             clients.decide(Clients.ROOT, "/kv/put", Map.of("key", Clients.bytes("/0/expires"), "lease", 77));
             load.run(60);
             clients.root("/maintenance/defragment", Map.of());
-            Await.pollSlowly("the lease to expire", Duration.ofMinutes(1), () -> !clients.root("/lease/leases", Map.of())
-                    .json()
-                    .findValuesAsText("ID")
-                    .contains("77"));
+            Await.pollSlowly(
+                    "the lease to expire",
+                    Duration.ofMinutes(1),
+                    () -> !clients.root("/lease/leases", Map.of())
+                            .json()
+                            .findValuesAsText("ID")
+                            .contains("77"));
             load.compact();
             var bursts = new ArrayList<Path>();
             for (int i = 0; i < 6; i++) {

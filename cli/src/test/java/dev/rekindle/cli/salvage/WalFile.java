@@ -46,7 +46,8 @@ record WalFile(Path path) {
     /** Returns the file without most of the 64 MB of zeros that etcd preallocates. */
     byte[] read() throws IOException {
         try (FileChannel file = FileChannel.open(path)) {
-            ByteBuffer all = file.map(FileChannel.MapMode.READ_ONLY, 0, file.size()).order(ByteOrder.LITTLE_ENDIAN);
+            ByteBuffer all =
+                    file.map(FileChannel.MapMode.READ_ONLY, 0, file.size()).order(ByteOrder.LITTLE_ENDIAN);
             int end = 0;
             while (end + 8 <= all.limit() && all.getLong(end) != 0) {
                 end += 8 + (all.getInt(end) + 7) / 8 * 8;
@@ -60,7 +61,9 @@ record WalFile(Path path) {
     List<Frame> frames() throws IOException {
         ByteBuffer all = ByteBuffer.wrap(read()).order(ByteOrder.LITTLE_ENDIAN);
         var frames = new ArrayList<Frame>();
-        for (int at = 0; at + 8 <= all.limit() && all.getLong(at) != 0; at = frames.getLast().end()) {
+        for (int at = 0;
+                at + 8 <= all.limit() && all.getLong(at) != 0;
+                at = frames.getLast().end()) {
             int length = all.getInt(at);
             Proto record = Proto.of(new String(all.array(), at + 8, length, ISO_8859_1));
             frames.add(new Frame(at, at + 8 + (length + 7) / 8 * 8, record.number(1), record.text(3)));
@@ -131,7 +134,8 @@ record WalFile(Path path) {
         byte[] record = Clients.bytes(Proto.field(1, ENTRY) + Proto.field(2, crc.getValue()) + Proto.field(3, entry));
         int padding = -record.length & 7;
         ByteBuffer frame = ByteBuffer.allocate(8 + record.length + padding).order(ByteOrder.LITTLE_ENDIAN);
-        frame.putLong(record.length | (padding == 0 ? 0 : (0x80L | padding) << 56)).put(record);
+        frame.putLong(record.length | (padding == 0 ? 0 : (0x80L | padding) << 56))
+                .put(record);
         int start = frames.getLast().end();
         DataDirs.overwrite(path, start, frame.array());
         return new Frame(start, start + frame.capacity(), ENTRY, entry);

@@ -65,7 +65,8 @@ public record ControlPlaneNode(NodeRoot root, Distribution distribution, List<St
     @Override
     public Optional<Path> walDirectory() throws IOException {
         return LocalEtcd.find(root)
-                .flatMap(etcd -> etcd.path("wal-dir").or(() -> etcd.path("data-dir").map(data -> data + "/member/wal")))
+                .flatMap(etcd ->
+                        etcd.path("wal-dir").or(() -> etcd.path("data-dir").map(data -> data + "/member/wal")))
                 .map(root::resolve);
     }
 

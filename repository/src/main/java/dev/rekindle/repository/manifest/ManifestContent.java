@@ -42,7 +42,8 @@ public final class ManifestContent {
 
     /** Returns the manifest for a copy, with the new key, version and store checksum. */
     public static Manifest forCopy(Manifest manifest, StoredObject copy, Optional<ControlPlane.StoredFiles> files) {
-        return manifest.withObject(Manifest.StoredBytes.of(copy, manifest.object().sha256()), manifest.encoding())
+        return manifest.withObject(
+                        Manifest.StoredBytes.of(copy, manifest.object().sha256()), manifest.encoding())
                 .withControlPlane(manifest.controlPlane().map(plane -> plane.withFiles(files)));
     }
 

@@ -1,6 +1,8 @@
 package dev.rekindle.repository.replay;
 
+import dev.rekindle.bbolt.BboltFile;
 import dev.rekindle.bbolt.Meta;
+import dev.rekindle.bbolt.Page;
 import dev.rekindle.bbolt.PageLayout;
 import dev.rekindle.bbolt.internal.LeafEntry;
 import dev.rekindle.bbolt.internal.PageEncoder;
@@ -13,8 +15,6 @@ import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import dev.rekindle.bbolt.BboltFile;
-import dev.rekindle.bbolt.Page;
 
 /** Writes a new bbolt file from sorted entries, one bucket after the other. It holds one page for each level of a tree. */
 public final class BulkLoader {

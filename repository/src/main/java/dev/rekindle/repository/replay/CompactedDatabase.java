@@ -1,5 +1,6 @@
 package dev.rekindle.repository.replay;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import dev.rekindle.bbolt.Bucket;
 import dev.rekindle.bbolt.Cursor;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import com.google.protobuf.ByteString;
 
 /**
  * The second pass: writes the selected rows, their leases, both compaction marks and the base's other buckets, without alarms. Base and changes
@@ -41,7 +41,12 @@ final class CompactedDatabase {
 
     private int number;
 
-    CompactedDatabase(BaseSnapshot base, HistoryCheck.Selection selection, Map<String, Map<ByteString, ByteString>> replaced, FileChannel file) throws IOException {
+    CompactedDatabase(
+            BaseSnapshot base,
+            HistoryCheck.Selection selection,
+            Map<String, Map<ByteString, ByteString>> replaced,
+            FileChannel file)
+            throws IOException {
         replaced.forEach((name, entries) -> this.replaced.put(LeafEntry.name(name), entries));
         this.base = base;
         this.selection = selection;

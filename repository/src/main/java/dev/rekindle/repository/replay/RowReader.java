@@ -27,7 +27,8 @@ public final class RowReader {
 
     public static void forEach(Bucket rows, Visitor visitor) throws IOException {
         Cursor cursor = rows.cursor();
-        try (ExecutorService reader = Executors.newSingleThreadExecutor(Thread.ofPlatform().name("replay-rows").factory())) {
+        try (ExecutorService reader = Executors.newSingleThreadExecutor(
+                Thread.ofPlatform().name("replay-rows").factory())) {
             for (List<StoredRow> batch = read(cursor); !batch.isEmpty(); ) {
                 Future<List<StoredRow>> next = reader.submit(() -> read(cursor));
                 for (StoredRow row : batch) {
@@ -49,7 +50,9 @@ public final class RowReader {
 
     private static List<StoredRow> read(Cursor cursor) throws IOException {
         var batch = new ArrayList<StoredRow>();
-        for (long bytes = 0; bytes < BATCH_BYTES && cursor.next(); bytes += ROW_OVERHEAD + batch.getLast().value().byteSize()) {
+        for (long bytes = 0;
+                bytes < BATCH_BYTES && cursor.next();
+                bytes += ROW_OVERHEAD + batch.getLast().value().byteSize()) {
             batch.add(StoredRow.at(cursor));
         }
         return batch;

@@ -1,5 +1,6 @@
 package dev.rekindle.repository.replay;
 
+import com.google.protobuf.ByteString;
 import dev.rekindle.common.files.LocalFiles;
 import dev.rekindle.common.stream.Pipeline;
 import dev.rekindle.common.stream.Stage;
@@ -42,7 +43,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import com.google.protobuf.ByteString;
 
 /**
  * Builds a snapshot from a base and later changes. The output must not exist. It has mode 0600, and
@@ -74,7 +74,8 @@ public final class SnapshotBuilder {
     /** Applies changes to a verified base, and closes that. */
     public static ReplayResult build(SnapshotFile base, ChangeSource changes, Target target, Path output)
             throws IOException {
-        return replay(BaseSnapshot.of(base), changes, target, List.of(), target.revision(), directoryOf(output), output);
+        return replay(
+                BaseSnapshot.of(base), changes, target, List.of(), target.revision(), directoryOf(output), output);
     }
 
     /** Downloads the base, applies the log and compacts at the revision before the last. Leaves nothing in the scratch directory. */
@@ -95,7 +96,7 @@ public final class SnapshotBuilder {
                 return replay(
                         BaseSnapshot.of(file),
                         visitor -> read(log, plan, visitor),
- Target.withoutHistory(plan.revision()),
+                        Target.withoutHistory(plan.revision()),
                         backupHashes,
                         plan.highestRevision(),
                         scratchDirectory,
@@ -138,7 +139,7 @@ public final class SnapshotBuilder {
             return replay(
                     BaseSnapshot.of(file),
                     increments.upTo(target),
- Target.withoutHistory(target),
+                    Target.withoutHistory(target),
                     List.of(),
                     increments.lastRevision(),
                     directoryOf(output),
@@ -210,7 +211,7 @@ public final class SnapshotBuilder {
     private static ReplayResult replay(
             BaseSnapshot base,
             ChangeSource source,
- Target target,
+            Target target,
             List<HashKv> backupHashes,
             long highestRevision,
             Path scratch,
@@ -237,8 +238,8 @@ public final class SnapshotBuilder {
             LocalFiles.syncDirectory(directoryOf(output));
             return new ReplayResult(
                     base.revision(),
- target.revision(),
- highestRevision,
+                    target.revision(),
+                    highestRevision,
                     selection.changes(),
                     selection.verifiedRevision(),
                     estimatedLeases,
@@ -253,7 +254,7 @@ public final class SnapshotBuilder {
     private static SnapshotReport seal(FileChannel file) throws IOException {
         var scanner = new SnapshotScanner(ScanOptions.snapshot().collectingRows(Long.MAX_VALUE));
         Map<String, Stage> stages = Map.of(
-"replay-digest",
+                "replay-digest",
                 (bytes, _) -> scanner.updateDigest(bytes),
                 "replay-pages",
                 (bytes, _) -> scanner.updatePages(bytes));

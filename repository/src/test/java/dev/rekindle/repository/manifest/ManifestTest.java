@@ -64,7 +64,8 @@ class ManifestTest {
     void givesInexactSalvageItsOwnFormat(Salvaged.Label label, String name, int format, int encodedFormat)
             throws IOException {
         Manifest plain = manifest().withSalvage(salvaged(label));
-        Manifest copy = plain.withObject(encoded().object(), encoded().encoding()).withControlPlane(Optional.empty());
+        Manifest copy =
+                plain.withObject(encoded().object(), encoded().encoding()).withControlPlane(Optional.empty());
 
         assertThat(plain.format()).isEqualTo(format);
         assertThat(copy.format()).isEqualTo(encodedFormat);
@@ -84,8 +85,8 @@ class ManifestTest {
             "label": 0         | true  | salvage.label
             """)
     void neverReadsAnotherLabelAsExact(String field, boolean later, String expected) {
-        String changed = text(manifest().withSalvage(salvaged(Salvaged.Label.EXACT)))
-                .replace("\"label\": \"exact\"", field);
+        String changed =
+                text(manifest().withSalvage(salvaged(Salvaged.Label.EXACT))).replace("\"label\": \"exact\"", field);
 
         assertThatThrownBy(() -> ManifestJson.read(changed.getBytes(StandardCharsets.UTF_8), "m.json"))
                 .isInstanceOfSatisfying(

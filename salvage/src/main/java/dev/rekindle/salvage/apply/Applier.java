@@ -58,7 +58,9 @@ public final class Applier {
         this.members = Membership.at(index, log, Optional.of(base));
         this.alarms = new HashSet<>(base.alarms());
         this.version = base.clusterVersion().flatMap(EtcdMinor::parse).orElse(V3_4);
-        this.compaction = Math.max(base.compactRevision().orElse(-1), base.scheduledCompactRevision().orElse(-1));
+        this.compaction = Math.max(
+                base.compactRevision().orElse(-1),
+                base.scheduledCompactRevision().orElse(-1));
     }
 
     /** Applies the proposal of the entry at an index. An unknown request does nothing, so the caller must stop at it. */
@@ -66,7 +68,8 @@ public final class Applier {
         dispute = Optional.empty();
         Request request = proposal.request();
         if (isBefore(V3_6) && request.flatten().anyMatch(this::namesForgettableLease)) {
-            dispute = Optional.of("about a lease with an ID that some releases of etcd " + version + " forget at a restart");
+            dispute = Optional.of(
+                    "about a lease with an ID that some releases of etcd " + version + " forget at a restart");
         }
         if (passesAlarms(request) && isPermitted(proposal)) {
             switch (request) {
@@ -90,7 +93,8 @@ public final class Applier {
                 }
                 case Request.MemberChange change -> members.apply(change);
                 case Request.Publish publish -> members.apply(publish);
-                case Request.ClusterVersion(String text) -> version = EtcdMinor.parse(text).orElse(version);
+                case Request.ClusterVersion(String text) ->
+                    version = EtcdMinor.parse(text).orElse(version);
                 case Request.Read _, Request.Harmless _, Request.Unknown _ -> {}
             }
         }
@@ -129,7 +133,8 @@ public final class Applier {
             return true;
         }
         if (request instanceof Request.Txn txn
-                && Stream.concat(txn.success().stream(), txn.failure().stream()).noneMatch(Request.Put.class::isInstance)) {
+                && Stream.concat(txn.success().stream(), txn.failure().stream())
+                        .noneMatch(Request.Put.class::isInstance)) {
             return txn.flatten().noneMatch(Request.Put.class::isInstance) || isOldRelease("a nested put under NOSPACE");
         }
         return !(request instanceof Request.Put || request instanceof Request.Txn || request instanceof Request.Grant);
@@ -169,7 +174,9 @@ public final class Applier {
     }
 
     private static List<Request> withoutReads(List<Request> operations) {
-        return operations.stream().filter(each -> !(each instanceof Request.Read)).toList();
+        return operations.stream()
+                .filter(each -> !(each instanceof Request.Read))
+                .toList();
     }
 
     private void changeAlarm(Request.AlarmChange change) {
@@ -184,7 +191,8 @@ public final class Applier {
     private void write(Request request, long index) throws IOException {
         var operations = new ArrayList<Request>();
         List<Request> outermost = choose(request, operations);
-        List<Request> invalid = operations.stream().filter(each -> !isValid(each)).toList();
+        List<Request> invalid =
+                operations.stream().filter(each -> !isValid(each)).toList();
         if (invalid.isEmpty()) {
             for (Request operation : operations) {
                 switch (operation) {
@@ -196,8 +204,9 @@ public final class Applier {
         } else if (isBefore(NEWEST)
                 && operations.stream().anyMatch(Request::mayWrite)
                 && invalid.stream().allMatch(each -> each instanceof Request.Read && outermost.contains(each))) {
-            dispute = Optional.of("a transaction that failed for its client, because it reads a compacted or future revision."
-                    + " Other members of etcd " + version + " apply its writes, and so may a restart");
+            dispute = Optional.of(
+                    "a transaction that failed for its client, because it reads a compacted or future revision."
+                            + " Other members of etcd " + version + " apply its writes, and so may a restart");
         }
     }
 
@@ -279,7 +288,10 @@ public final class Applier {
         if (!isBefore(V3_5) && term > 0) {
             meta.put(Buckets.TERM, Buckets.number(term));
         }
-        if (base.storageVersion().flatMap(EtcdMinor::parse).filter(this::isBefore).isPresent()) {
+        if (base.storageVersion()
+                .flatMap(EtcdMinor::parse)
+                .filter(this::isBefore)
+                .isPresent()) {
             // After a downgrade. etcd finds the version of the schema by itself.
             meta.remove(ByteString.copyFromUtf8("storageVersion"));
         }

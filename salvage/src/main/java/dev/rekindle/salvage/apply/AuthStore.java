@@ -35,8 +35,17 @@ final class AuthStore {
 
     /** The fields of a request that change users or roles. */
     static final Set<Integer> CHANGES = Set.of(
-            ENABLE, DISABLE, ADD_USER, DELETE_USER, CHANGE_PASSWORD, GRANT_ROLE, REVOKE_ROLE, ADD_ROLE, DELETE_ROLE,
-            GRANT_PERMISSION, REVOKE_PERMISSION);
+            ENABLE,
+            DISABLE,
+            ADD_USER,
+            DELETE_USER,
+            CHANGE_PASSWORD,
+            GRANT_ROLE,
+            REVOKE_ROLE,
+            ADD_ROLE,
+            DELETE_ROLE,
+            GRANT_PERMISSION,
+            REVOKE_PERMISSION);
 
     private static final ByteString ROOT = ByteString.copyFromUtf8("root");
     private static final ByteString ENABLED = ByteString.copyFromUtf8("authEnabled");
@@ -152,8 +161,8 @@ final class AuthStore {
             case GRANT_PERMISSION -> role != null && request.has(2) && grant(role, Permission.of(request.message(2)));
             case REVOKE_PERMISSION ->
                 role != null
-                        && role.removeIf(each ->
-                                each.key().equals(request.bytes(2)) && each.rangeEnd().equals(request.bytes(3)));
+                        && role.removeIf(each -> each.key().equals(request.bytes(2))
+                                && each.rangeEnd().equals(request.bytes(3)));
             default -> throw new IllegalArgumentException("field " + change.field());
         };
         revision += changed ? 1 : 0;
@@ -171,7 +180,8 @@ final class AuthStore {
             user.hash = ByteString.EMPTY;
         } else if (hash.isEmpty() && !password.isEmpty()) {
             String salt = HexFormat.of().toHexDigits(id).repeat(2).substring(0, SALT_DIGITS) + ".";
-            byte[] bytes = password.substring(0, Math.min(password.size(), MAX_PASSWORD_BYTES)).toByteArray();
+            byte[] bytes = password.substring(0, Math.min(password.size(), MAX_PASSWORD_BYTES))
+                    .toByteArray();
             user.hash = ByteString.copyFromUtf8(BCrypt.hashpw(bytes, "$2a$10$" + salt));
         } else {
             try {
@@ -216,12 +226,21 @@ final class AuthStore {
         roles.forEach((name, permissions) -> {
             MessageWriter row = new MessageWriter().bytes(1, name);
             permissions.forEach(each -> row.message(
-                    2, new MessageWriter().varint(1, each.type()).bytes(2, each.key()).bytes(3, each.rangeEnd()).build()));
+                    2,
+                    new MessageWriter()
+                            .varint(1, each.type())
+                            .bytes(2, each.key())
+                            .bytes(3, each.rangeEnd())
+                            .build()));
             roleRows.put(name, row.build());
         });
         return Map.of(
                 "auth",
-                Map.of(ENABLED, ByteString.copyFrom(new byte[] {(byte) (enabled ? 1 : 0)}), REVISION, Buckets.number(revision)),
+                Map.of(
+                        ENABLED,
+                        ByteString.copyFrom(new byte[] {(byte) (enabled ? 1 : 0)}),
+                        REVISION,
+                        Buckets.number(revision)),
                 "authUsers",
                 userRows,
                 "authRoles",

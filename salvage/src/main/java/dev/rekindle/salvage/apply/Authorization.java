@@ -26,8 +26,10 @@ record Authorization(AuthStore auth, Keyspace keys, Proposal proposal, boolean c
             case Request.Put put ->
                 may(WRITE, KeyRange.of(put.key()))
                         && (unchecked
-                                || (mayWriteKeysOf(put.lease()) && (!put.readsOld() || may(READ, KeyRange.of(put.key())))));
-            case Request.Delete delete -> may(WRITE, delete.range()) && (!delete.readsOld() || may(READ, delete.range()));
+                                || (mayWriteKeysOf(put.lease())
+                                        && (!put.readsOld() || may(READ, KeyRange.of(put.key())))));
+            case Request.Delete delete ->
+                may(WRITE, delete.range()) && (!delete.readsOld() || may(READ, delete.range()));
             case Request.Read read -> may(READ, read.range());
             case Request.Txn txn ->
                 unchecked
@@ -44,7 +46,8 @@ record Authorization(AuthStore auth, Keyspace keys, Proposal proposal, boolean c
         if (auth.isRoot(proposal.user())) {
             return current || isFresh() || keys.keysOf(lease).isEmpty();
         }
-        return keys.keysOf(lease).stream().allMatch(key -> may(WRITE, KeyRange.of(UnsafeByteOperations.unsafeWrap(key))));
+        return keys.keysOf(lease).stream()
+                .allMatch(key -> may(WRITE, KeyRange.of(UnsafeByteOperations.unsafeWrap(key))));
     }
 
     /** etcd refuses a request whose login is older than the last change of users or roles. */
@@ -53,7 +56,9 @@ record Authorization(AuthStore auth, Keyspace keys, Proposal proposal, boolean c
     }
 
     private boolean may(int type, KeyRange wanted) {
-        return isFresh() && (auth.isRoot(proposal.user()) || isCovered(type, wanted.isEmpty() ? KeyRange.of(wanted.begin()) : wanted));
+        return isFresh()
+                && (auth.isRoot(proposal.user())
+                        || isCovered(type, wanted.isEmpty() ? KeyRange.of(wanted.begin()) : wanted));
     }
 
     /** etcd's answer for a range that ends before it begins depends on the shape of its tree of permissions. */
@@ -64,7 +69,9 @@ record Authorization(AuthStore auth, Keyspace keys, Proposal proposal, boolean c
                 && outer.flatten().anyMatch(each -> switch (each) {
                     case Request.Delete delete -> delete.range().isEmpty();
                     case Request.Read read -> read.range().isEmpty();
-                    case Request.Txn txn -> txn.compares().stream().anyMatch(compare -> compare.range().isEmpty());
+                    case Request.Txn txn ->
+                        txn.compares().stream()
+                                .anyMatch(compare -> compare.range().isEmpty());
                     default -> false;
                 });
     }

@@ -58,10 +58,13 @@ public final class Buckets {
 
     /** Decodes eight bytes, big-endian. Anything else is 0. */
     public static long number(@Nullable ByteString value) {
-        return value == null || value.size() != Long.BYTES ? 0 : value.asReadOnlyByteBuffer().getLong();
+        return value == null || value.size() != Long.BYTES
+                ? 0
+                : value.asReadOnlyByteBuffer().getLong();
     }
 
     public static ByteString number(long value) {
-        return ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES).putLong(value).array());
+        return ByteString.copyFrom(
+                ByteBuffer.allocate(Long.BYTES).putLong(value).array());
     }
 }

@@ -45,7 +45,10 @@ public final class Compare {
             return target != VALUE && accepts(order(Keyspace.Key.MISSING));
         }
         for (Keyspace.Key key : found) {
-            if (!accepts(target == VALUE ? KeyRange.ORDER.compare(keys.value(key), fields.bytes(OPERAND + VALUE)) : order(key))) {
+            if (!accepts(
+                    target == VALUE
+                            ? KeyRange.ORDER.compare(keys.value(key), fields.bytes(OPERAND + VALUE))
+                            : order(key))) {
                 return false;
             }
         }

@@ -16,7 +16,8 @@ public record KeyRange(ByteString begin, ByteString end) {
 
     /** Reads etcd's form: no end selects one key, and a zero byte selects all from that key on. */
     static KeyRange of(ByteString key, ByteString rangeEnd) {
-        return new KeyRange(key, rangeEnd.isEmpty() ? successor(key) : rangeEnd.equals(ZERO) ? ByteString.EMPTY : rangeEnd);
+        return new KeyRange(
+                key, rangeEnd.isEmpty() ? successor(key) : rangeEnd.equals(ZERO) ? ByteString.EMPTY : rangeEnd);
     }
 
     static KeyRange of(ByteString key) {

@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.rekindle.bbolt.Bucket;
 import dev.rekindle.repository.log.Change;
 import dev.rekindle.repository.log.LoggedRevision;
+import dev.rekindle.repository.replay.RowReader;
 import dev.rekindle.salvage.wal.RaftLog;
 import dev.rekindle.snapshot.KeyValue;
 import dev.rekindle.snapshot.Revision;
@@ -24,7 +25,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import dev.rekindle.repository.replay.RowReader;
 
 /** The live keys and the leases, as etcd's store and lessor keep them. Values stay in the base and the log. */
 final class Keyspace {
@@ -64,11 +64,12 @@ final class Keyspace {
                 remove(key);
             } else if (row.lease() != 0 || named.mayContain(UnsafeByteOperations.unsafeWrap(key))) {
                 Revision at = Revision.decode(stored.key());
-                set(key, new Key(row.createRevision(), row.modRevision(), row.version(), row.lease(), -at.main(), (int) at.sub()));
+                set(key, new Key(row.createRevision(), row.modRevision(), row.version(), row.lease(), -at.main(), (int)
+                        at.sub()));
             } else if (!leases.isEmpty()) {
- remove(key);
- }
- });
+                remove(key);
+            }
+        });
     }
 
     long revision() {
@@ -79,7 +80,11 @@ final class Keyspace {
         byte[] begin = range.begin().toByteArray();
         return range.end().isEmpty()
                 ? keys.tailMap(begin, true)
-                : keys.subMap(begin, true, range.endsAfter(range.begin()) ? range.end().toByteArray() : begin, false);
+                : keys.subMap(
+                        begin,
+                        true,
+                        range.endsAfter(range.begin()) ? range.end().toByteArray() : begin,
+                        false);
     }
 
     boolean has(ByteString key) {
@@ -88,14 +93,16 @@ final class Keyspace {
 
     ByteString value(Key key) throws IOException {
         if (key.source() < 0) {
-            MemorySegment row = rows.get(new Revision(-key.source(), key.position()).encode()).orElseThrow();
+            MemorySegment row = rows.get(new Revision(-key.source(), key.position()).encode())
+                    .orElseThrow();
             return Buckets.bytes(KeyValue.parse(row).value());
         }
         return Proposal.of(log.entry(key.source()))
                 .request()
                 .flatten()
-                .flatMap(each ->
-                        each instanceof Request.Put put && put.position() == key.position() ? Stream.of(put.value()) : Stream.of())
+                .flatMap(each -> each instanceof Request.Put put && put.position() == key.position()
+                        ? Stream.of(put.value())
+                        : Stream.of())
                 .findFirst()
                 .orElseThrow();
     }
@@ -130,7 +137,11 @@ final class Keyspace {
 
     private void delete(byte[] key) {
         remove(key);
-        changes.add(new Change(true, new MessageWriter().bytes(1, UnsafeByteOperations.unsafeWrap(key)).build()));
+        changes.add(new Change(
+                true,
+                new MessageWriter()
+                        .bytes(1, UnsafeByteOperations.unsafeWrap(key))
+                        .build()));
     }
 
     /** Ends a request. It takes a revision only if it has changed keys. */
@@ -154,7 +165,10 @@ final class Keyspace {
     }
 
     void grant(long id, long seconds) {
-        leases.putIfAbsent(id, new GrantedLease(new MessageWriter().varint(1, id).varint(2, seconds).build()));
+        leases.putIfAbsent(
+                id,
+                new GrantedLease(
+                        new MessageWriter().varint(1, id).varint(2, seconds).build()));
     }
 
     void revoke(long id) {

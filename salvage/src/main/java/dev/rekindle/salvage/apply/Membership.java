@@ -69,7 +69,9 @@ public final class Membership {
     /** Applies the changes after one index and up to another. */
     public void advance(RaftLog log, long after, long last) throws IOException {
         for (long index : log.memberChanges()) {
-            if (index > after && index <= last && Proposal.of(log.entry(index)).request() instanceof Request.MemberChange change) {
+            if (index > after
+                    && index <= last
+                    && Proposal.of(log.entry(index)).request() instanceof Request.MemberChange change) {
                 apply(change);
             }
         }

@@ -27,7 +27,8 @@ public record Proposal(long id, ByteString user, long authRevision, Request requ
             Fields fields = Fields.of(entry.data());
             if (entry.changesMembers()) {
                 return anonymous(
-                        fields.varint(1), new Request.MemberChange(fields.varint(2), fields.varint(3), fields.bytes(4)));
+                        fields.varint(1),
+                        new Request.MemberChange(fields.varint(2), fields.varint(3), fields.bytes(4)));
             }
             if (!fields.has(HEADER) && (entry.data().isEmpty() || fields.has(2))) {
                 return anonymous(fields.varint(1), ofV2(fields.text(3), fields.bytes(4)));

@@ -10,7 +10,13 @@ import java.util.stream.Stream;
 public sealed interface Request {
     /** A write. Its position counts the puts of its entry, in all branches. */
     record Put(
-            ByteString key, ByteString value, long lease, boolean readsOld, boolean keepsValue, boolean keepsLease, int position)
+            ByteString key,
+            ByteString value,
+            long lease,
+            boolean readsOld,
+            boolean keepsValue,
+            boolean keepsLease,
+            int position)
             implements Request {
         /** Omits key and value, which may be a Secret. */
         @Override
@@ -56,7 +62,8 @@ public sealed interface Request {
         return this instanceof Txn txn
                 ? Stream.concat(
                         Stream.of(this),
-                        Stream.concat(txn.success().stream(), txn.failure().stream()).flatMap(Request::flatten))
+                        Stream.concat(txn.success().stream(), txn.failure().stream())
+                                .flatMap(Request::flatten))
                 : Stream.of(this);
     }
 

@@ -45,7 +45,8 @@ final class RequestParser {
     }
 
     private Request put(Fields put) {
-        return new Request.Put(put.bytes(1), put.bytes(2), put.varint(3), put.flag(4), put.flag(5), put.flag(6), puts++);
+        return new Request.Put(
+                put.bytes(1), put.bytes(2), put.varint(3), put.flag(4), put.flag(5), put.flag(6), puts++);
     }
 
     private static Request delete(Fields delete) {
@@ -90,7 +91,8 @@ final class RequestParser {
         long type = request.varint(3);
         return (action == ACTIVATE || action == DEACTIVATE) && (type == 1 || type == 2)
                 ? new Request.AlarmChange(
-                        action == ACTIVATE, new Alarm(request.varint(2), type == 1 ? AlarmType.NOSPACE : AlarmType.CORRUPT))
+                        action == ACTIVATE,
+                        new Alarm(request.varint(2), type == 1 ? AlarmType.NOSPACE : AlarmType.CORRUPT))
                 : new Request.Harmless();
     }
 }

@@ -72,7 +72,9 @@ public record Base(Kind kind, String name, SnapshotFile file, long index, long t
     public static Base empty() throws IOException {
         MemorySegment bucket = PageEncoder.inlineBucket(0, List.of());
         MemorySegment root = PageEncoder.leaf(
-                2, DEFAULT_PAGE_SIZE, BUCKETS.stream().map(name -> LeafEntry.bucket(name, bucket)).toList());
+                2,
+                DEFAULT_PAGE_SIZE,
+                BUCKETS.stream().map(name -> LeafEntry.bucket(name, bucket)).toList());
         byte[] bytes = ByteBuffer.allocate(3 * DEFAULT_PAGE_SIZE)
                 .position(2 * DEFAULT_PAGE_SIZE)
                 .put(root.asByteBuffer())

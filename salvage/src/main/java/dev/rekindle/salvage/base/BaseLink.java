@@ -42,7 +42,9 @@ public record BaseLink(Optional<String> refusal, Optional<String> doubt, boolean
 
     /** Returns why a backup does not fit, as far as its manifest tells. */
     public static Optional<String> refusal(Manifest manifest, Origin origin) {
-        if (RestoredSnapshot.of(origin).filter(restored -> restored.isOf(manifest)).isPresent()) {
+        if (RestoredSnapshot.of(origin)
+                .filter(restored -> restored.isOf(manifest))
+                .isPresent()) {
             return Optional.empty();
         }
         if (manifest.salvage().isPresent()) {
@@ -85,8 +87,8 @@ public record BaseLink(Optional<String> refusal, Optional<String> doubt, boolean
         Optional<String> refusal = base.kind() == Base.Kind.BACKUP ? refusalOfBackup(base, origin) : Optional.empty();
         OptionalLong term = origin.log().term(base.index());
         if (refusal.isEmpty() && base.term() > 0 && term.isPresent() && term.getAsLong() != base.term()) {
-            refusal = Optional.of("its entry " + base.index() + " has term " + base.term() + ", and that of the WAL has term "
-                    + term.getAsLong() + OTHER_HISTORY);
+            refusal = Optional.of("its entry " + base.index() + " has term " + base.term()
+                    + ", and that of the WAL has term " + term.getAsLong() + OTHER_HISTORY);
         }
         return refusal.isPresent() ? refused(refusal.get()) : findLastWrites(base, origin);
     }
@@ -165,7 +167,8 @@ public record BaseLink(Optional<String> refusal, Optional<String> doubt, boolean
                 Optional.empty(),
                 confirmed
                         ? Optional.empty()
-                        : Optional.of("none of the writes in " + base.name() + " is in the WAL, so it may be of another history"),
+                        : Optional.of("none of the writes in " + base.name()
+                                + " is in the WAL, so it may be of another history"),
                 endsWithLastEntry);
     }
 
@@ -177,12 +180,15 @@ public record BaseLink(Optional<String> refusal, Optional<String> doubt, boolean
         return base.manifest()
                 .map(manifest -> manifest.time().finished())
                 .filter(time -> newest.filter(each -> each.isOfStartAfter(time)).isPresent())
-                .map(_ -> "by the clocks, the backup is older than the etcd that wrote its entries, so it may be from before a restore");
+                .map(
+                        _ ->
+                                "by the clocks, the backup is older than the etcd that wrote its entries, so it may be from before a restore");
     }
 
     private static long restoredRevision(Origin origin) {
         return origin.receipt()
-                .map(receipt -> receipt.origin().revision() + receipt.revisionBump().orElse(0))
+                .map(receipt ->
+                        receipt.origin().revision() + receipt.revisionBump().orElse(0))
                 .orElse(0L);
     }
 

@@ -76,7 +76,8 @@ public final class Carver {
             carver.readBuckets();
             carver.write(carver.findStart(log), output);
         }
-        return Optional.of(Base.of(Base.Kind.CARVED, "the rows of " + database, SnapshotFile.open(output), Optional.empty()));
+        return Optional.of(
+                Base.of(Base.Kind.CARVED, "the rows of " + database, SnapshotFile.open(output), Optional.empty()));
     }
 
     private static int pageSize(Path database) throws IOException {
@@ -170,7 +171,8 @@ public final class Carver {
     private void write(long index, Path output) throws IOException {
         ByteString revision = ByteString.copyFrom(new Revision(rows.lastKey().main(), 0).encode());
         Objects.requireNonNull(buckets.get("meta"))
-                .putAll(Map.of(Buckets.CONSISTENT_INDEX, Buckets.number(index), SCHEDULED, revision, FINISHED, revision));
+                .putAll(Map.of(
+                        Buckets.CONSISTENT_INDEX, Buckets.number(index), SCHEDULED, revision, FINISHED, revision));
         var seen = new HashSet<ByteString>();
         for (var places = rows.descendingMap().values().iterator(); places.hasNext(); ) {
             Place place = places.next();
@@ -182,7 +184,10 @@ public final class Carver {
                 Objects.requireNonNull(buckets.get("lease"))
                         .putIfAbsent(
                                 Buckets.number(row.lease()),
-                                new MessageWriter().varint(1, row.lease()).varint(2, LEASE_SECONDS).build());
+                                new MessageWriter()
+                                        .varint(1, row.lease())
+                                        .varint(2, LEASE_SECONDS)
+                                        .build());
             }
         }
         try (FileChannel out =
@@ -195,7 +200,8 @@ public final class Carver {
                     loader.add(page.key(place.element()), page.value(place.element()));
                 }
                 var sorted = new TreeMap<MemorySegment, MemorySegment>(PageLayout::compareKeys);
-                Objects.requireNonNull(buckets.get(name)).forEach((key, value) -> sorted.put(segment(key), segment(value)));
+                Objects.requireNonNull(buckets.get(name))
+                        .forEach((key, value) -> sorted.put(segment(key), segment(value)));
                 for (var entry : sorted.entrySet()) {
                     loader.add(entry.getKey(), entry.getValue());
                 }

@@ -54,8 +54,10 @@ final class LastRows {
             return !hasPut();
         }
         return puts.stream().allMatch(row -> mayWrite(request, row))
-                && deleted.stream().allMatch(key -> request.flatten()
-                        .anyMatch(each -> each instanceof Request.Delete delete && delete.range().contains(key)));
+                && deleted.stream()
+                        .allMatch(key -> request.flatten()
+                                .anyMatch(each -> each instanceof Request.Delete delete
+                                        && delete.range().contains(key)));
     }
 
     static boolean mayWrite(Request request, KeyValue row) {

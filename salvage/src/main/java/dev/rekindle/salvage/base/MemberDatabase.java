@@ -41,7 +41,8 @@ public final class MemberDatabase implements Closeable {
     }
 
     private Base open(Meta meta, String name) throws IOException {
-        opened.add(Base.of(Base.Kind.DATABASE, name, SnapshotFile.open(MetaOverlay.open(path, meta)), Optional.empty()));
+        opened.add(
+                Base.of(Base.Kind.DATABASE, name, SnapshotFile.open(MetaOverlay.open(path, meta)), Optional.empty()));
         return opened.getLast();
     }
 
@@ -95,7 +96,11 @@ public final class MemberDatabase implements Closeable {
             var _ = file.checkStructure();
             var _ = List.of(file.members(), file.leases(), file.alarms());
             // etcd keeps every revision after its last compaction.
-            long last = Math.max(1, Math.max(file.compactRevision().orElse(0), file.scheduledCompactRevision().orElse(0)));
+            long last = Math.max(
+                    1,
+                    Math.max(
+                            file.compactRevision().orElse(0),
+                            file.scheduledCompactRevision().orElse(0)));
             for (Cursor cursor = Buckets.rows(file).cursor(); cursor.next(); ) {
                 long revision = Revision.decode(cursor.key()).main();
                 long stored = KeyValue.parse(cursor.value()).modRevision();

@@ -38,7 +38,8 @@ record MetaOverlay(PositionalSource file, Meta meta) implements PositionalSource
             long to = Math.min(position + bytes.length, (page + 1L) * size);
             if (from < to) {
                 // The transaction selects the page.
-                var copy = new Meta(size, meta.root(), meta.rootSequence(), meta.freelist(), meta.highWaterMark(), page);
+                var copy =
+                        new Meta(size, meta.root(), meta.rootSequence(), meta.freelist(), meta.highWaterMark(), page);
                 MemorySegment.copy(
                         PageEncoder.meta(copy), from % size, MemorySegment.ofArray(bytes), from - position, to - from);
             }

@@ -46,10 +46,12 @@ public record RestoredSnapshot(Receipt receipt, long index) {
         }
         SnapshotFile restored = backup.file();
         if (receipt.revisionBump().isPresent()) {
-            DatabaseEdit edit = RestoredDatabase.bump(file, new RevisionBump(receipt.revisionBump().getAsLong()));
+            DatabaseEdit edit = RestoredDatabase.bump(
+                    file, new RevisionBump(receipt.revisionBump().getAsLong()));
             restored = SnapshotFile.open(new Edited(file.source(), edit));
         }
-        return Optional.of(new Base(Base.Kind.RESTORED, backup.name(), restored, index, RestoredWal.TERM, backup.manifest()));
+        return Optional.of(
+                new Base(Base.Kind.RESTORED, backup.name(), restored, index, RestoredWal.TERM, backup.manifest()));
     }
 
     private boolean hasDigest(PositionalSource file) throws IOException {
@@ -75,9 +77,11 @@ public record RestoredSnapshot(Receipt receipt, long index) {
             byte[] bytes = Arrays.copyOf(file.read(position, length), Math.clamp(size() - position, 0, length));
             for (DatabaseWrite write : edit.writes()) {
                 long from = Math.max(position, write.offset());
-                long to = Math.min(position + bytes.length, write.offset() + write.bytes().remaining());
+                long to = Math.min(
+                        position + bytes.length, write.offset() + write.bytes().remaining());
                 if (from < to) {
-                    write.bytes().slice().get((int) (from - write.offset()), bytes, (int) (from - position), (int) (to - from));
+                    write.bytes().slice().get((int) (from - write.offset()), bytes, (int) (from - position), (int)
+                            (to - from));
                 }
             }
             return bytes;

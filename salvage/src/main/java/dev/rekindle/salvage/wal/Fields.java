@@ -27,7 +27,8 @@ public final class Fields {
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             int number = WireFormat.getTagFieldNumber(tag);
             switch (WireFormat.getTagWireType(tag)) {
-                case WireFormat.WIRETYPE_VARINT -> parsed.fields.add(new Field(number, in.readInt64(), ByteString.EMPTY));
+                case WireFormat.WIRETYPE_VARINT ->
+                    parsed.fields.add(new Field(number, in.readInt64(), ByteString.EMPTY));
                 case WireFormat.WIRETYPE_LENGTH_DELIMITED -> parsed.fields.add(new Field(number, 0, in.readBytes()));
                 case WireFormat.WIRETYPE_FIXED64 -> in.skipRawBytes(Long.BYTES);
                 case WireFormat.WIRETYPE_FIXED32 -> in.skipRawBytes(Integer.BYTES);

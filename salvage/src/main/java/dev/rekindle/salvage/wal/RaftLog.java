@@ -189,7 +189,13 @@ public final class RaftLog {
     /** Returns the indexes of the entries that change the members. */
     public List<Long> memberChanges() {
         return pieces.entrySet().stream()
-                .flatMap(piece -> piece.getValue().run().memberChanges().subSet(piece.getKey(), piece.getValue().last() + 1).stream())
+                .flatMap(piece ->
+                        piece
+                                .getValue()
+                                .run()
+                                .memberChanges()
+                                .subSet(piece.getKey(), piece.getValue().last() + 1)
+                                .stream())
                 .toList();
     }
 

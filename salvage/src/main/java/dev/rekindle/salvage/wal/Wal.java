@@ -140,7 +140,11 @@ public final class Wal implements Closeable {
 
     /** Returns the last entry that a restore has written, or 0. Nothing else takes a raft snapshot before the first election. */
     long restoredIndex() {
-        return snapshots.stream().filter(each -> each.term() == RestoredWal.TERM).mapToLong(Snapshot::index).max().orElse(0);
+        return snapshots.stream()
+                .filter(each -> each.term() == RestoredWal.TERM)
+                .mapToLong(Snapshot::index)
+                .max()
+                .orElse(0);
     }
 
     @Override

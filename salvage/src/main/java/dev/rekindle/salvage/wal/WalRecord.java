@@ -52,7 +52,8 @@ record WalRecord(WalRecordType type, int crc, ByteString data, long end) {
         long field = file.readLong(offset);
         long length = field & ((1L << PADDING_SHIFT) - 1);
         int padding = Math.floorMod(-length, Long.BYTES);
-        boolean valid = length > 0 && length <= MAX_BYTES && field >>> PADDING_SHIFT == (padding == 0 ? 0 : 0x80 | padding);
+        boolean valid =
+                length > 0 && length <= MAX_BYTES && field >>> PADDING_SHIFT == (padding == 0 ? 0 : 0x80 | padding);
         return valid ? offset + Long.BYTES + length + padding : -1;
     }
 

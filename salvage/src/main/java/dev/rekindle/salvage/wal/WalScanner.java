@@ -193,7 +193,8 @@ final class WalScanner {
         }
         // A damaged length may span later records, so the data must have a matching length of its own.
         if (end > file.size() || WalRecord.read(file, offset).isEmpty()) {
-            return file.skipZeros(offset + Long.BYTES + MIN_RECORD_BYTES) == file.size() || isLengthConfirmed(file, offset);
+            return file.skipZeros(offset + Long.BYTES + MIN_RECORD_BYTES) == file.size()
+                    || isLengthConfirmed(file, offset);
         }
         for (long at = offset + Long.BYTES; at < end; at += SECTOR - at % SECTOR) {
             if (file.skipZeros(at) >= Math.min(end, at + SECTOR - at % SECTOR)) {

@@ -29,7 +29,9 @@ final class WalBytes {
 
     private void head() {
         frame(new ProtoMessage().varint(1, WalRecordType.CRC.number()).varint(2, crc.getValue()));
-        record(WalRecordType.METADATA, new ProtoMessage().varint(1, member).varint(2, 7).toBytes());
+        record(
+                WalRecordType.METADATA,
+                new ProtoMessage().varint(1, member).varint(2, 7).toBytes());
     }
 
     /** Adds entries, each with a state that commits up to the one before it, but not beyond {@code maxCommit}. */
@@ -47,20 +49,38 @@ final class WalBytes {
 
     WalBytes entry(long index, long term, byte[] data) {
         offsets.put(index, out.size());
-        return record(WalRecordType.ENTRY, new ProtoMessage().varint(1, 0).varint(2, term).varint(3, index).bytes(4, data).toBytes());
+        return record(
+                WalRecordType.ENTRY,
+                new ProtoMessage()
+                        .varint(1, 0)
+                        .varint(2, term)
+                        .varint(3, index)
+                        .bytes(4, data)
+                        .toBytes());
     }
 
     WalBytes state(long term, long commit) {
-        return record(WalRecordType.STATE, new ProtoMessage().varint(1, term).varint(2, 1).varint(3, commit).toBytes());
+        return record(
+                WalRecordType.STATE,
+                new ProtoMessage()
+                        .varint(1, term)
+                        .varint(2, 1)
+                        .varint(3, commit)
+                        .toBytes());
     }
 
     WalBytes snapshot(long index, long term) {
-        return record(WalRecordType.SNAPSHOT, new ProtoMessage().varint(1, index).varint(2, term).toBytes());
+        return record(
+                WalRecordType.SNAPSHOT,
+                new ProtoMessage().varint(1, index).varint(2, term).toBytes());
     }
 
     WalBytes record(WalRecordType type, byte[] data) {
         crc.update(data);
-        frame(new ProtoMessage().varint(1, type.number()).varint(2, crc.getValue()).bytes(3, data));
+        frame(new ProtoMessage()
+                .varint(1, type.number())
+                .varint(2, crc.getValue())
+                .bytes(3, data));
         return this;
     }
 
@@ -68,7 +88,10 @@ final class WalBytes {
         byte[] bytes = record.toBytes();
         int padding = Math.floorMod(-bytes.length, 8);
         long length = bytes.length | (padding == 0 ? 0 : (0x80L | padding) << 56);
-        out.writeBytes(ByteBuffer.allocate(8).order(ByteOrder.LITTLE_ENDIAN).putLong(length).array());
+        out.writeBytes(ByteBuffer.allocate(8)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putLong(length)
+                .array());
         out.writeBytes(Arrays.copyOf(bytes, bytes.length + padding));
     }
 

@@ -28,7 +28,8 @@ class WalFuzzIT {
         var framed = new WalBytes(1);
         long index = 0;
         for (int at = 0; at + 2 <= bytes.length; at += 2 + Byte.toUnsignedInt(bytes[at + 1])) {
-            byte[] data = Arrays.copyOfRange(bytes, at + 2, Math.min(bytes.length, at + 2 + Byte.toUnsignedInt(bytes[at + 1])));
+            byte[] data = Arrays.copyOfRange(
+                    bytes, at + 2, Math.min(bytes.length, at + 2 + Byte.toUnsignedInt(bytes[at + 1])));
             if (bytes[at] < 0) {
                 framed.record(WalRecordType.values()[Math.floorMod(bytes[at], WalRecordType.values().length)], data);
             } else {
@@ -48,7 +49,8 @@ class WalFuzzIT {
             for (long index = 1; index <= log.reach(0); index++) {
                 long before = applier.revision();
                 Applier.Result result = applier.apply(index, Proposal.of(log.entry(index)));
-                assertThat(applier.revision()).isEqualTo(before + (result.changes().isPresent() ? 1 : 0));
+                assertThat(applier.revision())
+                        .isEqualTo(before + (result.changes().isPresent() ? 1 : 0));
             }
             assertThat(applier.buckets(log.reach(0), 2)).containsKey("lease");
         } catch (RaftLog.ForkException | InvalidProtocolBufferException _) {

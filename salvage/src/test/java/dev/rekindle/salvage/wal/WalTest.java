@@ -124,8 +124,15 @@ class WalTest {
     void takesNoRecordWithinAValueForTheNextEntry() throws IOException {
         byte[] inner = new WalBytes(1).entries(4, 4, 2).bytes();
         for (int shift = 0; shift < 8; shift++) {
-            byte[] value = ByteBuffer.allocate(shift + inner.length).position(shift).put(inner).array();
-            var log = new WalBytes(1).entries(1, 3, 2).entry(4, 2, value).state(2, 3).entries(5, 6, 2);
+            byte[] value = ByteBuffer.allocate(shift + inner.length)
+                    .position(shift)
+                    .put(inner)
+                    .array();
+            var log = new WalBytes(1)
+                    .entries(1, 3, 2)
+                    .entry(4, 2, value)
+                    .state(2, 3)
+                    .entries(5, 6, 2);
 
             Wal wal = read(zeroed(log.bytes(), log.offsetOf(4), log.offsetOf(4) + 16));
 
@@ -169,7 +176,11 @@ class WalTest {
 
     @Test
     void leavesAGapWhereAFollowerReceivedASnapshot() throws IOException {
-        Wal wal = read(new WalBytes(1).entries(1, 6, 2, 3).snapshot(6, 3).entries(7, 8, 3).bytes());
+        Wal wal = read(new WalBytes(1)
+                .entries(1, 6, 2, 3)
+                .snapshot(6, 3)
+                .entries(7, 8, 3)
+                .bytes());
 
         assertThat(indexes(wal)).containsExactly(1L, 2L, 3L, 7L, 8L);
         assertThat(wal.damages()).isEmpty();
@@ -180,7 +191,8 @@ class WalTest {
     @Test
     void refusesLogsThatDifferInOneTerm() throws IOException {
         Wal one = read(new WalBytes(1).entries(1, 3, 2).bytes());
-        Wal two = read(new WalBytes(2).entries(1, 2, 2).entry(3, 2, new byte[] {1}).bytes());
+        Wal two = read(
+                new WalBytes(2).entries(1, 2, 2).entry(3, 2, new byte[] {1}).bytes());
 
         assertThatThrownBy(() -> new RaftLog(List.of(one, two))).hasMessage("the WALs differ at entry 3");
     }
@@ -191,7 +203,11 @@ class WalTest {
         int mark = restored.bytes().length;
         byte[] bytes = restored.snapshot(1, 1).state(2, 1).entries(2, 4, 2).bytes();
 
-        assertThat(new RaftLog(List.of(read(new WalBytes(1).entries(1, 1, 1).entries(2, 4, 2).bytes()))).startsEmpty())
+        assertThat(new RaftLog(List.of(read(new WalBytes(1)
+                                .entries(1, 1, 1)
+                                .entries(2, 4, 2)
+                                .bytes())))
+                        .startsEmpty())
                 .isTrue();
         assertThat(new RaftLog(List.of(read(bytes))).startsEmpty()).isFalse();
         var damaged = new RaftLog(List.of(read(zeroed(bytes, mark + 18, mark + 22))));

@@ -63,8 +63,8 @@ class SalvagedFileIT {
 
         // Since 267ccc96, a release does not skip a newer backup that it cannot read.
         assertThat(latest.exit() != 0).as("%s", latest).isEqualTo(commit.equals("267ccc96"));
-        CommandResult named = earlier.run(
-                "restore", "--from", store.url() + "partial.db", "--data-dir", directory.resolve("named"));
+        CommandResult named =
+                earlier.run("restore", "--from", store.url() + "partial.db", "--data-dir", directory.resolve("named"));
         assertThat(named.err()).contains("format is 3", "use a newer one");
         assertThat(directory.resolve("named/member")).doesNotExist();
 
