@@ -114,8 +114,11 @@ public final class Selection {
     }
 
     private void warnSkipped(Stream<Inventory.Unusable> unusable, Candidate chosen, Instant limit) {
+        // Without a trusted manifest, only the name tells a backup's time, and that has whole seconds.
+        Instant second = chosen.time().truncatedTo(ChronoUnit.SECONDS);
         List<String> skipped = unusable.filter(each ->
-                        !each.time().isBefore(chosen.time()) && each.time().isBefore(limit))
+                        !each.time().isBefore(chosen.time()) || each.time().equals(second))
+                .filter(each -> each.time().isBefore(limit))
                 .sorted(Comparator.comparing(Inventory.Unusable::time).reversed())
                 .map(Inventory.Unusable::explanation)
                 .distinct()
