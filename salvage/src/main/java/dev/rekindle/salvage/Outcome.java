@@ -22,7 +22,7 @@ public record Outcome(
         List<Doubt> doubts,
         Optional<Stop> stop,
         List<String> notes) {
-    /** @param afterRevision the last revision that it does not concern; 0 if it concerns all */
+    /** Why the result may be wrong after a revision, which is 0 if it concerns all. */
     public record Doubt(Kind kind, long afterRevision, String text) {
         /** What is in doubt. */
         public enum Kind {
