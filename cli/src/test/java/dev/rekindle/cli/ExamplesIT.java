@@ -41,6 +41,7 @@ class ExamplesIT {
     private static final List<String> NEW = List.of(
             "new.db",
             "new.recovery",
+            "saved.db",
             "restore-input",
             "report",
             "drill.xml",
@@ -94,6 +95,12 @@ class ExamplesIT {
                 directory.resolve("saved.db.manifest.json").toString());
         stores = ExampleStores.create(directory, known.server().clientUrl());
         prepareNode();
+        Path stopped = directory.resolve("stopped");
+        try (EtcdProcess etcd =
+                EtcdProcess.of(EtcdVersion.V3_6).dataDir(stopped).start()) {
+            etcd.api().put("/registry/namespaces/shop", "v");
+        }
+        substitutions.put("/var/lib/etcd", stopped.toString());
     }
 
     /** The node's own directory stands in for the bucket of the recovery file. */
