@@ -62,7 +62,7 @@ class SalvageLostPagesIT {
 
     private void run(int seed, Path scratch) throws IOException {
         var random = new Random(new Random(Seed.of(seed)).nextLong());
-        EtcdVersion version = EtcdVersion.values()[seed % 4];
+        EtcdVersion version = List.of(EtcdVersion.values()).get(seed % 4);
         int kind = seed / 4 % 4;
         boolean alsoWal = random.nextInt(4) > 0;
         var arguments = new ArrayList<Object>();

@@ -118,9 +118,10 @@ final class AuthStore {
 
     /** Returns the permissions of all roles of a user. */
     Stream<Permission> permissionsOf(ByteString name) {
-        return Stream.ofNullable(users.get(name))
-                .flatMap(user -> user.roles.stream())
-                .flatMap(role -> roles.getOrDefault(role, List.of()).stream());
+        User user = users.get(name);
+        return user == null
+                ? Stream.empty()
+                : user.roles.stream().flatMap(role -> roles.getOrDefault(role, List.of()).stream());
     }
 
     /** Returns whether only older releases accept a change. */

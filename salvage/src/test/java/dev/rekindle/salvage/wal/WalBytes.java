@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.zip.CRC32C;
 
 /** Writes a segment as etcd frames it. Tests with a real etcd show that both agree. */
@@ -97,7 +98,7 @@ final class WalBytes {
 
     /** Returns where the last record of an entry starts. */
     int offsetOf(long index) {
-        return offsets.get(index);
+        return Objects.requireNonNull(offsets.get(index));
     }
 
     byte[] bytes() {

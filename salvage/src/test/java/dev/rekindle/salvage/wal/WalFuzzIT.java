@@ -22,6 +22,8 @@ import java.util.List;
  */
 @Slow
 class WalFuzzIT {
+    private static final List<WalRecordType> TYPES = List.of(WalRecordType.values());
+
     /** The input is tried as a segment, and as records with right checksums, which a fuzzer would never guess. */
     @FuzzTest(maxDuration = "60s")
     void readsAnySegment(byte[] bytes) throws IOException {
@@ -31,7 +33,7 @@ class WalFuzzIT {
             byte[] data = Arrays.copyOfRange(
                     bytes, at + 2, Math.min(bytes.length, at + 2 + Byte.toUnsignedInt(bytes[at + 1])));
             if (bytes[at] < 0) {
-                framed.record(WalRecordType.values()[Math.floorMod(bytes[at], WalRecordType.values().length)], data);
+                framed.record(TYPES.get(Math.floorMod(bytes[at], TYPES.size())), data);
             } else {
                 framed.entry(++index, 2, data);
             }
