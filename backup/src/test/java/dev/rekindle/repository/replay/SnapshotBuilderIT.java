@@ -323,8 +323,8 @@ class SnapshotBuilderIT {
     @ValueSource(ints = {0, 1, 14, 15, 183, 184, 3000})
     void loadsTreesOfEveryDepth(int leaves) throws IOException {
         Path path = source.newPath();
-        try (var file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            var loader = new BulkLoader(file, 512);
+        try (var file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+                var loader = new BulkLoader(file, 512)) {
             for (int i = 0; i < leaves; i++) {
                 loader.add(MemorySegment.ofArray(new Revision(i, 0).encode()), MemorySegment.ofArray(new byte[450]));
             }

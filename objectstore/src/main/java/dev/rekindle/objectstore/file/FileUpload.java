@@ -2,6 +2,7 @@ package dev.rekindle.objectstore.file;
 
 import dev.rekindle.common.files.LocalFiles;
 import dev.rekindle.common.posix.Renameat2;
+import dev.rekindle.common.stream.WriteBack;
 import dev.rekindle.objectstore.Checksum;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;

@@ -6,8 +6,13 @@ import dev.rekindle.bbolt.Page;
 import dev.rekindle.bbolt.PageLayout;
 import dev.rekindle.bbolt.internal.LeafEntry;
 import dev.rekindle.bbolt.internal.PageEncoder;
+import dev.rekindle.common.stream.Pipeline;
+import dev.rekindle.common.stream.Stage;
+import dev.rekindle.common.stream.WriteBack;
+import dev.rekindle.snapshot.AlignedBuffers;
 import dev.rekindle.snapshot.Revision;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
@@ -15,27 +20,37 @@ import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
-/** Writes a new bbolt file from sorted entries, one bucket after the other. It holds one page for each level of a tree. */
-public final class BulkLoader {
+/** Writes a new bbolt file from sorted entries, one bucket after the other. It holds one page for each level of a tree, and another thread writes. */
+public final class BulkLoader implements AutoCloseable {
     /** A leaf overflows into further pages until at most this part of it is unused, because etcd's quota counts the file. */
     private static final int MAX_UNUSED_PART = 16;
 
     private static final int LAST_TRANSACTION = 2;
+    private static final int BUFFER_BYTES = 1 << 20;
 
     private final FileChannel file;
     private final int pageSize;
     private final int fanout;
-    private final ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 20);
+    private final WriteBack writeBack;
+    private final Pipeline writer;
     private final List<LeafEntry> leaf = new ArrayList<>();
     private final List<List<PageEncoder.Child>> levels = new ArrayList<>();
     private long leafBytes = PageLayout.PAGE_HEADER;
     private long nextPage = 2;
 
-    public BulkLoader(FileChannel file, int pageSize) throws IOException {
-        this.file = file.position(nextPage * pageSize);
+    public BulkLoader(FileChannel file, int pageSize) {
+        this.file = file;
         this.pageSize = pageSize;
         this.fanout = (pageSize - PageLayout.PAGE_HEADER) / (PageLayout.BRANCH_ELEMENT + Revision.TOMBSTONE_LENGTH) - 1;
+        this.writeBack = new WriteBack(file);
+        Stage write = (bytes, position) -> {
+            int length = bytes.remaining();
+            write(file.position(position), bytes);
+            writeBack.written(length);
+        };
+        this.writer = new Pipeline(Map.of("replay-write", write), 4, () -> AlignedBuffers.allocate(BUFFER_BYTES));
     }
 
     /** Adds the next entry of the current bucket. */
@@ -68,13 +83,24 @@ public final class BulkLoader {
     /** Writes the root bucket, and the metas as etcd streams them: the second is one transaction older. */
     public void finish(Collection<LeafEntry> buckets) throws IOException {
         long root = append(PageEncoder.leaf(nextPage, pageSize, buckets));
-        flush();
+        try {
+            writer.submit();
+            writer.finish();
+        } catch (InterruptedException _) {
+            throw interrupted();
+        }
+        writeBack.finish();
         file.position(0);
         for (int transaction = LAST_TRANSACTION; transaction > 0; transaction--) {
-            buffer.put(PageEncoder.meta(new Meta(pageSize, root, 0, PageLayout.NO_FREELIST, nextPage, transaction))
-                    .asByteBuffer());
+            var meta = new Meta(pageSize, root, 0, PageLayout.NO_FREELIST, nextPage, transaction);
+            write(file, PageEncoder.meta(meta).asByteBuffer());
         }
-        flush();
+    }
+
+    /** Ends the thread that writes. The file stays open. */
+    @Override
+    public void close() {
+        writer.close();
     }
 
     private void endLeaf() throws IOException {
@@ -103,17 +129,27 @@ public final class BulkLoader {
     private long append(MemorySegment page) throws IOException {
         long id = nextPage;
         ByteBuffer bytes = page.asByteBuffer();
-        for (int at = 0; at < bytes.limit(); at += pageSize, nextPage++) {
-            if (!buffer.put(bytes.slice(at, pageSize)).hasRemaining()) {
-                flush();
+        try {
+            if (id == 2) {
+                // Room for the metas, so that each write starts at a multiple of the buffer's size.
+                writer.next().position(2 * pageSize);
             }
+            for (int at = 0; at < bytes.limit(); at += pageSize, nextPage++) {
+                if (!writer.next().hasRemaining()) {
+                    writer.submit();
+                }
+                writer.next().put(bytes.slice(at, pageSize));
+            }
+        } catch (InterruptedException _) {
+            throw interrupted();
         }
         return id;
     }
 
-    private void flush() throws IOException {
-        write(file, buffer.flip());
-        buffer.clear();
+    /** Keeps the thread's interrupt. */
+    static InterruptedIOException interrupted() {
+        Thread.currentThread().interrupt();
+        return new InterruptedIOException("interrupted while building the snapshot");
     }
 
     /**

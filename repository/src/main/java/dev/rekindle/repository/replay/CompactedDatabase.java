@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -45,12 +44,11 @@ final class CompactedDatabase {
             BaseSnapshot base,
             HistoryCheck.Selection selection,
             Map<String, Map<ByteString, ByteString>> replaced,
-            FileChannel file)
-            throws IOException {
+            BulkLoader loader) {
         replaced.forEach((name, entries) -> this.replaced.put(LeafEntry.name(name), entries));
         this.base = base;
         this.selection = selection;
-        this.loader = new BulkLoader(file, base.file().meta().pageSize());
+        this.loader = loader;
     }
 
     /** Writes all pages, and returns the number of leases with an estimated time to live. */

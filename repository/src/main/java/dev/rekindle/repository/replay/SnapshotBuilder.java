@@ -31,7 +31,6 @@ import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.SnapshotScanner;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.ReadableByteChannel;
@@ -182,8 +181,7 @@ public final class SnapshotBuilder {
             pipeline.submit();
             pipeline.finish();
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while building the snapshot");
+            throw BulkLoader.interrupted();
         }
     }
 
@@ -221,7 +219,10 @@ public final class SnapshotBuilder {
         try (var rows = new RowIndex(scratch);
                 FileChannel file = FileChannel.open(partial, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             HistoryCheck.Selection selection = new HistoryCheck(base, rows, target).run(source, backupHashes);
-            long estimatedLeases = new CompactedDatabase(base, selection, target.buckets(), file).write(source);
+            long estimatedLeases;
+            try (var loader = new BulkLoader(file, base.file().meta().pageSize())) {
+                estimatedLeases = new CompactedDatabase(base, selection, target.buckets(), loader).write(source);
+            }
             base.file().close();
             SnapshotReport report = seal(file);
             // Ties the file to the rows that were checked, although the changes were read again.

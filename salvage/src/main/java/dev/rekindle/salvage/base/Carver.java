@@ -190,9 +190,9 @@ public final class Carver {
                                         .build());
             }
         }
-        try (FileChannel out =
-                LocalFiles.open(output, LocalFiles.PRIVATE, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            var loader = new BulkLoader(out, file.meta().pageSize());
+        try (FileChannel out = LocalFiles.open(
+                        output, LocalFiles.PRIVATE, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+                var loader = new BulkLoader(out, file.meta().pageSize())) {
             var root = new ArrayList<LeafEntry>();
             for (String name : Base.BUCKETS) {
                 for (Place place : name.equals("key") ? rows.values() : List.<Place>of()) {

@@ -1,4 +1,4 @@
-package dev.rekindle.objectstore.file;
+package dev.rekindle.common.stream;
 
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -11,21 +11,21 @@ import java.util.concurrent.FutureTask;
  * Syncs a file in the background during the write. This shortens the final sync and keeps dirty pages from filling a
  * small memory cgroup. Only the writer's thread uses it, and waits only at the end.
  *
- * <p>Linux reports a write-back error to one sync only, so any failed sync fails the upload.
+ * <p>Linux reports a write-back error to one sync only, so any failed sync fails the write.
  */
-final class WriteBack {
+public final class WriteBack {
     private static final long DIRTY_BYTES = 32L << 20;
 
     private final FileChannel channel;
     private long dirty;
     private Optional<FutureTask<Void>> running = Optional.empty();
 
-    WriteBack(FileChannel channel) {
+    public WriteBack(FileChannel channel) {
         this.channel = channel;
     }
 
     /** Counts written bytes and starts a sync if there are enough and none is running. */
-    void written(int bytes) throws IOException {
+    public void written(int bytes) throws IOException {
         dirty += bytes;
         if (dirty < DIRTY_BYTES || running.filter(sync -> !sync.isDone()).isPresent()) {
             return;
@@ -37,11 +37,11 @@ final class WriteBack {
             return null;
         });
         running = Optional.of(sync);
-        Thread.ofPlatform().name("objectstore-write-back").daemon().start(sync);
+        Thread.ofPlatform().name("write-back").daemon().start(sync);
     }
 
     /** Waits for the running sync. Throws if any sync failed. */
-    void finish() throws IOException {
+    public void finish() throws IOException {
         if (running.isEmpty()) {
             return;
         }
