@@ -139,6 +139,35 @@ class HowToIT {
     }
 
     @Test
+    void salvagesAndTakesBackADeletion() throws IOException {
+        Path data = directory.resolve("etcd");
+        String backups =
+                Files.createDirectory(directory.resolve("backups")).toUri().toString();
+        substitutions.put("/var/lib/etcd|etcd-copy", data.toString());
+        substitutions.put("file:///var/backups/etcd/", backups);
+        substitutions.put("(saved|before)\\.db", directory + "/$0");
+        try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).dataDir(data).start()) {
+            etcd.api().put("greeting", "hello");
+            run("rekindle backup --endpoints " + etcd.clientUrl() + " --to " + backups);
+            substitutions.put("revision 41", "revision " + etcd.api().put("/app/order", "1"));
+            etcd.etcdctl().run("del", "/app/order").orFail();
+            etcd.kill();
+        }
+
+        runAll("salvage.md");
+
+        assertThat(CommandLineRun.of("snapshot", "ls", directory.resolve("saved.db"))
+                        .orFail()
+                        .out())
+                .contains("greeting")
+                .doesNotContain("/app/order");
+        assertThat(CommandLineRun.of("snapshot", "ls", directory.resolve("before.db"))
+                        .orFail()
+                        .out())
+                .contains("greeting", "/app/order");
+    }
+
+    @Test
     void inspectsAndDeletesArchive() throws IOException {
         Path dataDir = directory.resolve("etcd");
         Path archive = ArchiveFixture.create(

@@ -12,6 +12,8 @@ import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.RunningCommand;
 import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.StubScript;
+import dev.rekindle.testing.store.Minio;
+import dev.rekindle.testing.store.S3Server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -238,6 +240,35 @@ class NodeRollForwardIT {
 
             assertThat(host.typing("yes\n", words(advice)).orFail().err()).containsPattern("WARNING: .*/snap/db ");
             assertThat(host.keys()).containsExactly("kept");
+        }
+    }
+
+    @Test
+    void restoresWhatTheDiagnosisSalvagesFromAnUnsignedBucket() throws IOException {
+        S3Server minio = Minio.shared();
+        String bucket = "unsigned-" + directory.getFileName().toString().replaceAll("\\D", "");
+        minio.createBucket(bucket);
+        String url = "s3://" + bucket + "/?endpoint=" + minio.endpoint() + "&access-key-file="
+                + Files.writeString(directory.resolve("id"), minio.accessKey()) + "&secret-key-file="
+                + Files.writeString(directory.resolve("secret"), minio.secretKey());
+        try (EtcdHosts hosts = EtcdHosts.start(directory, 1)) {
+            Host host = hosts.host(1);
+            host.put("/keys/saved", "x");
+            host.rekindle("backup", "--control-plane", "--to", url).orFail();
+            host.put("/keys/later", "x");
+            crash(host);
+            Path data = host.path("/var/lib/etcd");
+            Path file = directory.resolve("salvaged.db");
+
+            assertThat(host.rekindle("diagnose", data, "--from", url, "-o", "json")
+                            .json()
+                            .path("next")
+                            .asText())
+                    .startsWith("rekindle salvage " + data + " --from ");
+            host.rekindle("salvage", data, "--from", url, "--to", file).orFail();
+            host.rekindle("node", "restore", "--from", file, "--yes").orFail();
+
+            assertThat(host.keys()).containsExactly("later", "saved");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.rekindle.cli.salvage;
 
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.localize.failure.RestoreException;
+import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.salvage.Backups;
 import dev.rekindle.source.Place;
 import dev.rekindle.source.ScratchSpace;
@@ -33,6 +34,13 @@ final class BaseFlags implements AutoCloseable {
 
     boolean isGiven() {
         return flags.from().isPresent() || flags.keys().recoveryFile().isPresent();
+    }
+
+    /** Returns whether they name a bucket and no key for its signatures, which a node command refuses. */
+    boolean isUnsignedBucket() throws IOException, CommandFailedException {
+        return source.isPresent()
+                && source.get().place().keys().verifier().isEmpty()
+                && source.get().place().url().scheme() != StoreUrl.Scheme.FILE;
     }
 
     /** Returns the flags for another command, each after a space. Credentials in a URL become placeholders. */

@@ -82,12 +82,14 @@ public final class DiagnoseCommand implements Subcommand {
             String operands = ShellWord.quote(directory.toString())
                     + wal.map(path -> " --wal-dir " + ShellWord.quote(path.toString()))
                             .orElse("");
+            boolean suitsNodeRestore = node.isPresent() && !from.isUnsignedBucket();
             NextStep next = NextStep.of(
                     diagnosis,
                     salvage,
                     operands,
                     from.asTyped(),
-                    node.map(etcd -> etcd.root().directory())
+                    node.filter(_ -> suitsNodeRestore)
+                            .map(etcd -> etcd.root().directory())
                             .map(root -> root.getNameCount() == 0
                                     ? ""
                                     : " --node-root " + ShellWord.quote(root.toString())));

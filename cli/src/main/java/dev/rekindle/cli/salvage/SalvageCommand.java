@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "It applies the WAL to a backup, to an empty db if the WAL goes back that far, or to a member's own db. The directories are only read. With several members, it takes the best log and fills holes from the others.",
             "",
-            "The result is labelled exact, unconfirmed or partial. The exit code is 0 only if it is exact and no entry is left out. With exit code 30 the file is written, and you decide whether to use it."
+            "The result is labelled exact, unconfirmed or partial. The exit code is 0 only if it is exact and no entry is left out. Any other result is written too, with exit code 30. A running etcd or an existing file also gives 30, and nothing is written."
         },
         footer = {
             "  rekindle salvage /var/lib/etcd --to saved.db --from s3://backups/prod/",
