@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The kubeadm driver, sourced by hack/cluster. Each machine is a node of the local driver with a disk of its own, on which the real kubeadm runs.
+# The kubeadm driver, sourced by hack/cluster. Each machine is a node of the local driver with a disk of its own, on which the real systemd and kubeadm run.
 
 # Runs a function of the local driver, or one below, for one machine.
 on() { # MACHINE FUNCTION [ARGUMENT...]
@@ -16,7 +16,7 @@ kubeadm_check_machine() { local_check_machine; }
 
 kubeadm_check_options() { # K8S NODES
   [ "$1" = "$(kubeadm_default_k8s)" ] || die "the kubeadm driver has Kubernetes $(kubeadm_default_k8s), as hack/tools.d/kubernetes pins it"
-  [[ $2 == [13] ]] || die "--nodes takes 1 or 3, not $2"
+  [[ $2 == [013] ]] || die "--nodes takes 0, 1 or 3, not $2"
   [ "${#DIR}" -le 76 ] || die "$DIR is too long a path for the sockets in it; set REKINDLE_CLUSTER to a shorter one"
   [[ $DIR != /var/l[io][bg]/* && $DIR != /run/* ]] || die "the machines mount their own directory over $DIR; set REKINDLE_CLUSTER to another one"
 }
@@ -28,6 +28,9 @@ kubeadm_check_free() {
 kubeadm_check_programs() {
   local_check_programs
   need nsenter util-linux
+  need systemctl systemd
+  need journalctl systemd
+  need haproxy haproxy
   need_tools kubeadm
 }
 
@@ -37,6 +40,7 @@ kubeadm_up() { # K8S NODES
   ip link add "$BRIDGE" type bridge
   ip address add "$BRIDGED.1/24" dev "$BRIDGE"
   ip link set "$BRIDGE" up
+  [ "$2" -gt 0 ] || { write_further_images "$1"; return; }
   for number in $(seq "$2"); do
     on "m$number" machine_wipe
     on "m$number" machine_exec install -D -m 600 "$DIR/encryption.yaml" /etc/kubernetes/encryption/config.yaml
@@ -65,8 +69,7 @@ write_machine_image() { # K8S
   mkdir -p "$DIR"/{bin,images,tmp}
   local -x TMPDIR=$DIR/tmp
   for name in etcd-3.6 kube-api kube-node containerd; do ln -s "$(tool "$name")"/* "$DIR/bin/"; done
-  cp "$here/systemctl" "$DIR/bin/"
-  # A machine shares this host's kernel, and has no systemd.
+  # A machine shares this host's kernel.
   # shellcheck disable=SC2016 # the stub's own parameters
   printf '#!/bin/sh\ncase "$1 $*" in *phase* | *=all*) ;; "init "* | "join "*) set -- "$@" --ignore-preflight-errors=%s ;; esac\nexec %q "$@"\n' \
     SystemVerification,Swap,NumCPU,Mem "$(tool kubeadm)/kubeadm" >"$DIR/bin/kubeadm"
@@ -82,6 +85,24 @@ write_machine_image() { # K8S
       *) "$REKINDLE_ROOT/hack/mkimage" "$image" "$name" "$DIR/bin/$name" ;;
     esac >"$DIR/images/$name.tar"
   done
+}
+
+# For a cluster that is made by hand, with kubeadm's own kube-proxy.
+write_further_images() { # K8S
+  local -x TMPDIR=$DIR/tmp
+  : >"$DIR/by-hand"
+  # Without these names, a restarted kube-proxy does not know its own rules, and deletes them.
+  printf '%s\n' 'tcp 6' 'udp 17' >"$DIR/protocols"
+  image_with_libraries nft "registry.k8s.io/kube-proxy:v$1" kube-proxy "$DIR/bin/kube-proxy" "$DIR/protocols:/etc/protocols" >"$DIR/images/kube-proxy.tar"
+  image_with_libraries haproxy test/haproxy:1 haproxy >"$DIR/images/haproxy.tar"
+  "$REKINDLE_ROOT/hack/mkimage" test/kubectl:1 kubectl "$DIR/bin/kubectl" >"$DIR/images/kubectl.tar"
+}
+
+image_with_libraries() { # PROGRAM_OF_THE_HOST MKIMAGE_ARGUMENT...
+  local program libraries
+  program=$(command -v "$1")
+  mapfile -t libraries < <(ldd "$program" | grep -o '/[^ ]*' | sed 's/.*/&:&/')
+  "$REKINDLE_ROOT/hack/mkimage" "${@:2}" "$program" "${libraries[@]}"
 }
 
 machine_exec() { # COMMAND...
@@ -118,6 +139,9 @@ machine_wipe() {
   mkdir -p "$DIR"/{log,cni}
   ln -s ../images "$DIR/images"
   PAUSE_IMAGE=$(cat "$CLUSTER_DIR/pause") render containerd.toml 10-ptp.conflist kube-proxy.yaml
+  cp -r "$REKINDLE_ROOT/hack/cluster.d/kubeadm/units" "$DIR/"
+  find "$DIR/units" -type f -exec sed -i "s|@CLUSTER@|$CLUSTER_DIR|g; s|@DIR@|$DIR|g; s|@CGROUP@|$CGROUP|g" {} +
+  cp /lib/systemd/system/systemd-journald.{service,socket} "$DIR/units/"
   machine_reboot
 }
 
@@ -153,6 +177,7 @@ kubeadm_logs() { # DIRECTORY
   for name in $MACHINES; do
     [ -d "$DIR/$name" ] || continue
     on "$name" local_logs "$1/$name"
+    [ -z "$(on "$name" node_pid)" ] || on "$name" machine_exec journalctl >"$1/$name/node/journal.log" 2>&1 || true
     [ ! -d "$DIR/$name/disk/var/log/pods" ] || cp -r "$DIR/$name/disk/var/log/pods" "$1/$name/"
   done
 }

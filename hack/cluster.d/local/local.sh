@@ -167,7 +167,7 @@ await() { # WHAT COMMAND...: retries until it succeeds; fails at once if a proce
       tail -n 5 "$DIR/log/$(head -n 1 "$DIR/ended").log" >&2 || true
       die "$(head -n 1 "$DIR/ended") ended; the end of its log is above, the rest in $DIR/log"
     fi
-    if [ "$SECONDS" -ge "$deadline" ] || { [ "$what" != "the node's first process" ] && [ -z "$(node_pid)" ]; }; then
+    if [ "$SECONDS" -ge "$deadline" ] || { [ "$what" != "the node's first process" ] && [ -z "$(node_processes)" ]; }; then
       cat "$DIR/log/node.log" "$DIR/log/await.log" >&2 || true
       die "$what did not become ready; see above, and the logs in $DIR/log"
     fi

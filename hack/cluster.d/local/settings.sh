@@ -25,10 +25,10 @@ PRIVATE_DIRECTORIES='/run/containerd /var/lib/cni /var/lib/kubelet /var/log/cont
 
 api_server() { echo "$NETWORK.$(($1 + 1))"; } # NUMBER, from 1 -> its address
 
-# The kubeadm driver has its own network, so it can run beside a local cluster. A bridge joins this machine (.1) and m1 to m4 (.11 to .14).
+# The kubeadm driver has its own network, so it can run beside a local cluster. A bridge joins this machine (.1) and m1 to m5 (.11 to .15).
 BRIDGE=rekindle1
 BRIDGED=198.18.37
-MACHINES='m1 m2 m3 m4'
+MACHINES='m1 m2 m3 m4 m5'
 API_NAME=api.rekindle.test
 
 address_of() { echo "$BRIDGED.1${1#m}"; } # MACHINE

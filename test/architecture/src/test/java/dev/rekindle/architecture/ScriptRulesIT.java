@@ -49,7 +49,6 @@ class ScriptRulesIT {
     /** The first only starts other scripts. The others run without this repository. */
     private static final Set<String> EXEMPT = Set.of(
             ".ci/run",
-            "hack/cluster.d/kubeadm/systemctl",
             "packaging/launcher.sh",
             "packaging/plugin/launcher.sh",
             "packaging/scripts/postinstall",
