@@ -27,7 +27,6 @@ import javax.net.ssl.SSLException;
  */
 final class EtcdErrors {
     private static final int MAX_CAUSES = 20;
-    private static final String NO_TLS = "the server does not use TLS; use http:// or another port";
 
     private EtcdErrors() {}
 
@@ -154,7 +153,8 @@ final class EtcdErrors {
             return tls("the server's certificate cannot be accepted: " + invalid.get() + "; issue a new one for etcd");
         }
         if (text(status(failure)).contains("closed while performing tls negotiation")) {
-            return tls(NO_TLS);
+            return tls(
+                    "the server closed the connection in the TLS handshake; try again if it is overloaded, or use http:// if it does not use TLS");
         }
         Optional<SSLException> ssl = find(failure, SSLException.class);
         if (ssl.isEmpty()) {
@@ -180,7 +180,7 @@ final class EtcdErrors {
                     : refusedClient(files, Tls.clientDefect(files).orElseGet(() -> byAlert(text)));
         }
         if (text.contains("not an ssl/tls record")) {
-            return tls(NO_TLS);
+            return tls("the server does not use TLS; use http:// or another port");
         }
         if (text.contains("handshake timed out")) {
             return tls("TLS failed: handshake timed out; an etcd that has restarted without a quorum answers no client."
