@@ -6,7 +6,6 @@ import dev.rekindle.repository.encoding.Recipients;
 import dev.rekindle.repository.manifest.ControlPlane;
 import dev.rekindle.repository.manifest.Manifest;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Optional;
 
 /** Adds a control plane's files to one {@link SnapshotAttempt}. */
@@ -33,7 +32,7 @@ final class ControlPlaneAttempt {
     /** Describes the control plane after the snapshot has ended. */
     ControlPlane describe(Optional<EtcdKv> etcd, long revision) throws IOException {
         ControlPlane described = source.describe(etcd, revision);
-        if (!Arrays.equals(archive, source.archive())) {
+        if (!source.isCurrent(archive)) {
             throw new FilesChangedException();
         }
         return described;

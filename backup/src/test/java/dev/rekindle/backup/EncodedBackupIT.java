@@ -147,7 +147,14 @@ class EncodedBackupIT {
             @Override
             public ControlPlane describe(Optional<EtcdKv> etcd, long revision) {
                 return new ControlPlane(
-                        "kubeadm", Optional.empty(), "m1", Optional.empty(), Optional.empty(), Optional.empty());
+                        "kubeadm",
+                        Optional.empty(),
+                        "m1",
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
             }
         }));
     }

@@ -84,6 +84,8 @@ class ControlPlaneBackupIT {
                 .path("controlPlane");
         assertThat(plane.path("distribution").asText()).isEqualTo("kubespray");
         assertThat(plane.path("encryptionKeys")).map(JsonNode::asText).containsExactly("aescbc:new", "kms:vault");
+        assertThat(plane.path("gaps").toString())
+                .contains("encrypted with aescbc:new and kms:vault, which the node's files lack", "runs no API server");
         assertThat(Instant.parse(plane.path("certificatesExpire").asText()))
                 .isBetween(Instant.now(), Instant.now().plus(Duration.ofDays(1)));
 
@@ -151,6 +153,7 @@ class ControlPlaneBackupIT {
                 .contains(name + " server --cluster-reset --etcd-s3=false --cluster-reset-restore-path="
                         + root.resolve("out/snapshot.db") + " --token-file="
                         + root.resolve("out/files" + server + "/token"))
+                .contains("tests have not run them", "remove server:", "a second, empty etcd")
                 .doesNotContain(TOKEN);
         assertThat(root.resolve("out/files" + server + "/token")).hasContent(TOKEN);
         assertRestorable(root.resolve("out/snapshot.db"));
@@ -199,11 +202,11 @@ class ControlPlaneBackupIT {
 
     @Test
     void writesOneArchiveForK0s(@TempDir Path root) throws IOException {
-        write(root, "/etc/k0s/k0s.yaml", "spec: {}\n");
+
         write(root, "/var/lib/k0s/manifests/own/a.yaml", "x");
         certificates(root, "/var/lib/k0s/pki/etcd/ca.crt", "/var/lib/k0s/pki/apiserver-etcd-client");
 
-        assertThat(backUpAndWrite(root, "k0s").out()).contains("k0s restore ");
+        assertThat(backUpAndWrite(root, "k0s").out()).contains("k0s restore ", "had no k0s.yaml");
 
         Path archive = root.resolve("out/k0s_backup.tar.gz");
         assertThat(names(archive))

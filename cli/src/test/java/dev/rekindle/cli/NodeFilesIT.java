@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.testing.EtcdApi;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Etcdutl;
 import dev.rekindle.testing.Slow;
 import dev.rekindle.testing.StubScript;
 import dev.rekindle.testing.TestCa;
@@ -82,6 +83,32 @@ class NodeFilesIT {
                         .orFail()
                         .err())
                 .contains("NOSPACE", "etcdctl alarm disarm");
+    }
+
+    @Test
+    void writesTheSnapshotOfAnotherToolForTalos() {
+        Path saved = out.resolveSibling("talos.db");
+        host.etcdctl("snapshot", "save", saved.toString()).orFail();
+
+        host.rekindle("node", "restore", "--from", saved, "--distribution", "talos", "--write-to", out)
+                .orFail();
+
+        assertThat(Etcdutl.of(EtcdVersion.V3_6)
+                        .snapshotStatus(out.resolve("snapshot.db"))
+                        .revision())
+                .isGreaterThan(1_000_000_000);
+    }
+
+    @Test
+    void refusesToMoveAUnit() {
+        backUp();
+
+        assertThat(host.rekindle("node", "restore", "--latest", "--address", "127.0.0.99")
+                        .err())
+                .contains("cannot become", "systemd unit");
+        assertThat(host.rekindle("node", "restore", "--latest", "--address", "192.0.2.1")
+                        .err())
+                .contains("not an address of this machine");
     }
 
     @Test

@@ -155,6 +155,7 @@ class NodeAgentIT {
                                 "/var/lib/rekindle/backup-20260101T010000Z.files.tar.gz", FILES.length));
         assertThat(listed.getStatus().verification()).hasSize(6);
         awaitSchedule("1 of 2 nodes");
+        assertThat(schedule().nodes().getFirst().gaps()).containsExactly("a key is missing");
         assertThat(schedule().lastScheduleTime()).isEqualTo("2026-01-01T01:00:00Z");
 
         backup(name).delete();
@@ -415,7 +416,14 @@ class NodeAgentIT {
         @Override
         public ControlPlane describe(Optional<EtcdKv> member, long revision) {
             return new ControlPlane(
-                    "kubeadm", Optional.empty(), "m1", Optional.empty(), Optional.empty(), Optional.empty());
+                    "kubeadm",
+                    Optional.empty(),
+                    "m1",
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(List.of("a key is missing")),
+                    Optional.empty());
         }
     }
 

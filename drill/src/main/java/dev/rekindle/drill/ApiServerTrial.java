@@ -145,7 +145,9 @@ record ApiServerTrial(Path program, FileArchive files, ControlPlane plane, NodeR
         try {
             return List.of(
                     new Fact("Secrets read", ReportNumbers.count(api.readSecrets())),
-                    new Fact("nodes", ReportNumbers.count(api.nodes().size())));
+                    new Fact(
+                            "nodes",
+                            ReportNumbers.count(api.versions("/api/v1/nodes").size())));
         } catch (IOException e) {
             if (String.valueOf(e.getMessage()).contains("transform")) {
                 throw unreadable();

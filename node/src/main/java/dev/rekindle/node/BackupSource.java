@@ -32,6 +32,7 @@ import dev.rekindle.source.Source;
 import dev.rekindle.source.Stores;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
+import dev.rekindle.source.flags.IncrementFlags;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.util.List;
@@ -146,6 +147,16 @@ final class BackupSource implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    /** Also selects a file of another tool, such as talosctl's. */
+    SelectedSnapshot selectAny(String command) throws IOException, CommandFailedException, RestoreException {
+        return !source.place().isDirectory()
+                        && source.entry()
+                                .filter(entry -> entry.manifest().isEmpty())
+                                .isPresent()
+                ? source.select(selector, Set.of(), new IncrementFlags().choice(), true)
+                : select(command);
     }
 
     /** Returns the backups to which a WAL may be applied. */

@@ -110,7 +110,15 @@ record ClusterSituation(List<MemberState> states, List<Membership> recorded) {
         List<Peer> members = members();
         return states.stream()
                 .filter(state -> state.runsEtcd() || state.peer().isAmong(members))
-                .map(MemberState::describe)
+                .map(state -> state.describe()
+                        + (states.stream()
+                                                .filter(other -> other.peer()
+                                                        .name()
+                                                        .equals(state.peer().name()))
+                                                .count()
+                                        > 1
+                                ? " at " + state.peer().peerEndpoint().host()
+                                : ""))
                 .sorted()
                 .collect(Collectors.joining("; "));
     }

@@ -19,7 +19,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Stops and starts the control plane of this node. Every method can be repeated. */
 record Components(Session session) {
@@ -38,8 +37,7 @@ record Components(Session session) {
         if (isUnit()) {
             session.run("systemctl", "stop", "etcd");
         }
-        stopPods(Stream.concat(StaticPod.CLIENTS.stream(), Stream.of(StaticPod.ETCD))
-                .toList());
+        stopPods(StaticPod.CONTROL_PLANE);
         session.await("etcd to stop", STOP_TIMEOUT, () -> {
             try {
                 new MemberFiles(target.dataDir(), new PosixDisk()).refuseIfInUse(target.walDir());
@@ -145,7 +143,7 @@ record Components(Session session) {
 
     private void rename(String from, String to) throws IOException {
         if (session.root().has(from)) {
-            DurableFiles.rename(session.root().resolve(from), session.root().resolve(to));
+            DurableFiles.rename(session.root().locate(from), session.root().locate(to));
         }
     }
 }

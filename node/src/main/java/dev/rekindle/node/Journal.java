@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param clusterId of that cluster, in hex
  * @param begun the time; earlier releases wrote none
  * @param undone present once the old data is back
+ * @param move present if the node gets another name or address
  */
 record Journal(
         int format,
@@ -40,7 +41,8 @@ record Journal(
         String dataDir,
         Optional<String> walDir,
         Optional<String> begun,
-        Optional<Undone> undone) {
+        Optional<Undone> undone,
+        Optional<Move> move) {
     static final int FORMAT = 1;
 
     /** The names are stored. */
@@ -102,13 +104,18 @@ record Journal(
                 dataDir,
                 walDir,
                 begun,
-                undone);
+                undone,
+                move);
     }
 
     private Journal with(Phase next, Optional<String> newBegun, Optional<Undone> newUndone) {
         return new Journal(
                 format, number, next, role, machine, token, request, ticket, backup, members, clusterId, dataDir,
-                walDir, newBegun, newUndone);
+                walDir, newBegun, newUndone, move);
+    }
+
+    boolean hasMoved() {
+        return move.filter(Move::changesAddress).isPresent();
     }
 
     boolean isUnfinished() {

@@ -144,20 +144,22 @@ final class MemberProbe implements AutoCloseable {
 
     /** Returns whether a member's machine runs etcd or a kubelet, which could start its etcd at any time. */
     boolean isAlive(Peer peer) {
-        return isListening(peer) || isOpen(peer, KUBELET_PORT);
+        return isListening(peer) || runsKubelet(peer.peerEndpoint().host());
+    }
+
+    static boolean runsKubelet(String host) {
+        return isOpen(host, KUBELET_PORT);
     }
 
     /** Returns whether one of etcd's ports is open. */
     boolean isListening(Peer peer) {
-        return isOpen(peer, peer.peerEndpoint().port())
-                || isOpen(peer, etcd.endpoint().port());
+        return isOpen(peer.peerEndpoint().host(), peer.peerEndpoint().port())
+                || isOpen(peer.peerEndpoint().host(), etcd.endpoint().port());
     }
 
-    private static boolean isOpen(Peer peer, int port) {
+    private static boolean isOpen(String host, int port) {
         try (var socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(peer.peerEndpoint().host(), port),
-                    Math.toIntExact(CONNECT_TIMEOUT.toMillis()));
+            socket.connect(new InetSocketAddress(host, port), Math.toIntExact(CONNECT_TIMEOUT.toMillis()));
             return true;
         } catch (IOException _) {
             return false;

@@ -9,9 +9,11 @@ import dev.rekindle.localize.request.RestoreRequest;
 import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.restore.Restore;
 import dev.rekindle.localize.restore.RestoreResult;
+import dev.rekindle.node.controlplane.FileArchive;
 import dev.rekindle.source.failure.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces this node's data: it stages and verifies the new member, asks, and only then stops anything. */
@@ -44,6 +46,10 @@ record MemberReplacer(Session session, Machine machine, Journal journal) {
 
     /** Records the user's consent, and stops the control plane. */
     void stop() throws IOException, CommandFailedException, InterruptedException {
+        Optional<FileArchive> files = machine.placement().files();
+        if (files.isPresent()) {
+            new FileInstaller(session).keep(files.get(), journal.token());
+        }
         session.state().write(journal);
         new Components(session).stop(machine.target());
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.etcd.TlsFiles;
 import dev.rekindle.node.controlplane.ApiServerCheck;
 import dev.rekindle.node.controlplane.DurableFiles;
+import dev.rekindle.node.controlplane.NodeAddress;
 import dev.rekindle.node.controlplane.NodeRoot;
 import dev.rekindle.node.controlplane.StaticPod;
 import java.io.IOException;
@@ -11,23 +12,25 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
 
-/** Connects to this node's own API server, as kubeadm's administrator. */
+/** Connects to an API server, as kubeadm's administrator. */
 final class NodeApiServer {
     private NodeApiServer() {}
 
-    static ApiServerCheck open(Session session, StaticPod pod) throws IOException {
-        String host = pod.flags().get("advertise-address").orElse("127.0.0.1");
-        return new ApiServerCheck(
-                "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":"
-                        + pod.flags().get("secure-port").orElse("6443"),
-                administrator(session));
+    static String url(StaticPod pod) {
+        return "https://"
+                + NodeAddress.inUrl(pod.flags().get("advertise-address").orElse("127.0.0.1")) + ":"
+                + pod.flags().get("secure-port").orElse("6443");
+    }
+
+    static ApiServerCheck open(Session session, String url) throws IOException {
+        return new ApiServerCheck(url, administrator(session));
     }
 
     /** Returns the kubeconfig that needs no RoleBinding, which only kubeadm's first node has, or else the usual one. */
     static String kubeconfig(NodeRoot root) throws IOException {
         return root.has("/etc/kubernetes/super-admin.conf")
                 ? "/etc/kubernetes/super-admin.conf"
-                : "/etc/kubernetes/admin.conf";
+                : NodeAddress.ADMIN_KUBECONFIG;
     }
 
     private static TlsFiles administrator(Session session) throws IOException {

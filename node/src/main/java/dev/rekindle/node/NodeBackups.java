@@ -11,7 +11,7 @@ import dev.rekindle.etcd.Endpoint;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.node.controlplane.ControlPlaneNode;
 import dev.rekindle.node.controlplane.DurableFiles;
-import dev.rekindle.node.controlplane.LocalEtcd;
+import dev.rekindle.node.controlplane.Profile;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.url.StoreUrl;
@@ -47,7 +47,7 @@ record NodeBackups(Session session) {
         try {
             String url = backUp(
                     directory,
-                    probe.clientEndpoint(member.peer()),
+                    List.of(probe.clientEndpoint(member.peer())),
                     probe.options(),
                     options,
                     member.status().orElseThrow().databaseSize());
@@ -62,17 +62,19 @@ record NodeBackups(Session session) {
     }
 
     /** Backs up the cluster as it is now, with the node's files, and says how that ended. */
-    String takeFirst(LocalEtcd etcd, long databaseSize) throws InterruptedException {
+    String takeFirst(long databaseSize) throws InterruptedException {
         try {
+            ControlPlaneNode node = ControlPlaneNode.detect(session.root(), List.of());
+            Profile profile = node.profile();
             BackupOptions options = BackupOptions.DEFAULTS
                     .withComparison(BackupOptions.Comparison.SKIP)
                     .withDiscovery(MemberDiscovery.NAMED_ONLY)
                     .withHistory(NodeHistory.read(session.root()))
-                    .withControlPlane(Optional.of(ControlPlaneNode.detect(session.root(), List.of())));
+                    .withControlPlane(Optional.of(node));
             return backUp(
                     session.root().resolve(ControlPlaneNames.DIRECTORY),
-                    etcd.endpoint(),
-                    ConnectionOptions.DEFAULTS.withTls(etcd.clientTls()),
+                    profile.endpoints(),
+                    ConnectionOptions.DEFAULTS.withTls(profile.tls()),
                     options,
                     databaseSize);
         } catch (IOException | CommandFailedException e) {
@@ -81,14 +83,14 @@ record NodeBackups(Session session) {
     }
 
     private String backUp(
-            Path directory, Endpoint endpoint, ConnectionOptions connection, BackupOptions options, long size)
+            Path directory, List<Endpoint> endpoints, ConnectionOptions connection, BackupOptions options, long size)
             throws IOException {
         if (new PosixDisk().usableSpace(DurableFiles.privateDirectory(directory)) < size + RESERVE_BYTES) {
             throw new IOException("it would leave less than 1 GiB free in " + directory);
         }
         try (FileStore store = FileStore.open(directory)) {
             var request = new BackupRequest(
-                    List.of(endpoint),
+                    endpoints,
                     connection,
                     BackupKeys.named(ObjectPrefix.ROOT, "node", Instant.now()),
                     options,

@@ -3,7 +3,11 @@ package dev.rekindle.node;
 import dev.rekindle.common.text.ShellWord;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.node.controlplane.Distribution;
+import dev.rekindle.node.controlplane.FileArchive;
+import dev.rekindle.node.controlplane.LocalEtcd;
 import dev.rekindle.node.controlplane.NodeRoot;
+import dev.rekindle.node.controlplane.SystemdUnit;
+import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.source.SelectedSnapshot;
 import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
@@ -13,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Restores the control plane of this node, which must be Linux. Each call may be killed anywhere, and the next one goes on.
@@ -21,7 +24,6 @@ import java.util.Set;
  * @param timeout for each wait, such as that for the other nodes
  */
 public record NodeCommands(NodeRoot root, NodeUser user, Duration timeout, String toolVersion) {
-    private static final Set<Distribution> RESTORED_HERE = Set.of(Distribution.KUBEADM, Distribution.KUBESPRAY);
 
     /** The first node needs a moment between its last download and its quorum. */
     private static final Duration FIRST_NODE_TIMEOUT = Duration.ofSeconds(45);
@@ -99,12 +101,14 @@ public record NodeCommands(NodeRoot root, NodeUser user, Duration timeout, Strin
         Optional<Distribution> detected = given.isPresent() ? given : Distribution.detect(root);
         if (directory.isEmpty()
                 && given.isEmpty()
-                && detected.filter(RESTORED_HERE::contains).isPresent()) {
+                && detected.filter(Distribution::isRestoredHere).isPresent()) {
             return Optional.empty();
         }
         try (BackupSource backups = BackupSource.open(root, request, user)) {
             Optional<Distribution> distribution = detected.or(backups::distribution);
-            if (directory.isEmpty() && distribution.orElse(Distribution.KUBEADM) == Distribution.KUBEADM) {
+            if (directory.isEmpty()
+                    && (distribution.orElse(Distribution.KUBEADM) == Distribution.KUBEADM
+                            || (given.isEmpty() && canStartUnit(backups)))) {
                 return Optional.empty();
             }
             if (distribution.orElse(Distribution.KUBEADM) == Distribution.KUBEADM) {
@@ -119,14 +123,36 @@ public record NodeCommands(NodeRoot root, NodeUser user, Duration timeout, Strin
                                 "stop etcd, save its data with rekindle salvage, and pass that file with --from")
                         .asException();
             }
+            if (request.name().isPresent() || request.address().isPresent() || request.onlyThisNode()) {
+                throw ErrorReport.usage(
+                                "--name, --address and --only-this-node are not for a distribution that has a restore of its own",
+                                "omit them")
+                        .asException();
+            }
             Path target = directory
                     .orElseGet(() -> root.resolve("/var/lib/rekindle-restore"))
                     .toAbsolutePath()
                     .normalize();
-            SelectedSnapshot selected = backups.select(request.command(root) + " --distribution "
+            SelectedSnapshot selected = backups.selectAny(request.command(root) + " --distribution "
                     + distribution.orElseThrow() + " --write-to " + ShellWord.quote(target.toString()));
             return Optional.of(new OwnRestore(backups, selected, target).write(distribution.orElseThrow(), user));
         }
+    }
+
+    /** Returns whether a backup has etcd's unit, and this empty machine the program. */
+    private boolean canStartUnit(BackupSource backups) throws IOException, CommandFailedException {
+        Optional<CatalogueEntry> newest = backups.withFiles().stream()
+                .filter(entry -> BackupSource.manifest(entry)
+                        .controlPlane()
+                        .orElseThrow()
+                        .distribution()
+                        .equals(Distribution.KUBESPRAY.toString()))
+                .findFirst();
+        return newest.isPresent()
+                && Session.find("etcd", user).isPresent()
+                && FileArchive.parse(backups.files(newest.get()))
+                        .entries()
+                        .containsKey(new SystemdUnit(root, "etcd").file());
     }
 
     private NodeOutcome run(Session session, NodeRequest request, boolean isRejoin)
@@ -140,7 +166,18 @@ public record NodeCommands(NodeRoot root, NodeUser user, Duration timeout, Strin
         }
         Optional<Journal> replaced;
         try (BackupSource backups = BackupSource.open(root, request, user)) {
-            Machine machine = Machine.identify(session, request, backups);
+            Placement placement = Placement.find(session, request, backups, isRejoin);
+            Optional<LocalEtcd> etcd = LocalEtcd.find(placement.root());
+            if (etcd.isEmpty()) {
+                if (!isRejoin) {
+                    throw Refusals.refused(
+                            "NoMember",
+                            "this host's etcd runs on other hosts",
+                            "restore there. Then run here: rekindle node rejoin" + request.options());
+                }
+                return new ApiHost(session, placement).rejoin(request);
+            }
+            Machine machine = Machine.of(placement, etcd.get(), root);
             try (var probe = new MemberProbe(machine.etcd(), machine.self())) {
                 ClusterSituation cluster = survey(session, machine, probe, backups, ticket);
                 if (isRejoin

@@ -8,8 +8,10 @@ import java.util.Map;
  *
  * @param facts by names in camelCase, in order
  * @param remaining what the user has to do next
+ * @param faults what does not work although the node is restored
  */
-public record NodeOutcome(Result result, String summary, Map<String, String> facts, List<String> remaining) {
+public record NodeOutcome(
+        Result result, String summary, Map<String, String> facts, List<String> remaining, List<String> faults) {
     /** The names are stable. */
     public enum Result {
         RESTORED,
@@ -23,6 +25,6 @@ public record NodeOutcome(Result result, String summary, Map<String, String> fac
     static final NodeOutcome DRY_RUN = of(Result.PLANNED, "dry run: nothing was stopped or changed");
 
     static NodeOutcome of(Result result, String summary) {
-        return new NodeOutcome(result, summary, Map.of(), List.of());
+        return new NodeOutcome(result, summary, Map.of(), List.of(), List.of());
     }
 }

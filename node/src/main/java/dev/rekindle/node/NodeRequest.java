@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * @param from the store URL of a backup, or of a directory for its newest; by default the recovery file's, or the node's own
  * @param join the ticket that the first node has printed
  * @param onlyThisNode whether the other members are given up
- * @param name of a new machine; by default its host name
- * @param address of a new machine; by default the one that leads to the old members
+ * @param name that the node is to have
+ * @param address that the node is to have
  * @param replaced a lost member whose place a new machine takes
  * @param point up to which recorded changes are applied
  * @param before the time before which a full backup must have been complete

@@ -7,9 +7,6 @@ import dev.rekindle.repository.select.Chosen;
 import dev.rekindle.salvage.NewerWrites;
 import dev.rekindle.salvage.base.MemberDatabase;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,11 +43,6 @@ record OwnData(Machine machine, ClusterSituation cluster) {
         if (machine.kind() != Machine.Kind.CONFIGURED || cluster.self().runsEtcd()) {
             return lines;
         }
-        String host = machine.self().peerEndpoint().host();
-        if (!mayBeLocal(host)) {
-            lines.add("This node's peer address " + host
-                    + " is not an address of this machine. A restore does not change it.");
-        }
         Path dataDir = machine.target().dataDir();
         Path file = new MemberFiles(dataDir, new PosixDisk()).database();
         try (var database = new MemberDatabase(file)) {
@@ -65,14 +57,5 @@ record OwnData(Machine machine, ClusterSituation cluster) {
             // A db that cannot be read is a reason to restore.
         }
         return lines;
-    }
-
-    /** Binding sends nothing, and fails as it does for etcd. */
-    private static boolean mayBeLocal(String host) {
-        try (var _ = new DatagramSocket(0, InetAddress.getByName(host))) {
-            return true;
-        } catch (IOException e) {
-            return !(e instanceof BindException);
-        }
     }
 }

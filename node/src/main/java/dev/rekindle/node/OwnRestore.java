@@ -1,5 +1,6 @@
 package dev.rekindle.node;
 
+import com.google.protobuf.ByteString;
 import dev.rekindle.bbolt.BboltFile;
 import dev.rekindle.common.files.LocalFiles;
 import dev.rekindle.common.text.ShellWord;
@@ -15,7 +16,10 @@ import dev.rekindle.node.controlplane.DurableFiles;
 import dev.rekindle.node.controlplane.EncryptionConfig;
 import dev.rekindle.node.controlplane.FileArchive;
 import dev.rekindle.node.controlplane.NodeRoot;
+import dev.rekindle.node.controlplane.Profile;
+import dev.rekindle.node.controlplane.SystemdUnit;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
+import dev.rekindle.repository.replay.ReplayResult;
 import dev.rekindle.repository.select.Chosen;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.source.SelectedSnapshot;
@@ -30,6 +34,7 @@ import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -45,6 +50,8 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
     private static final DateTimeFormatter OPENSHIFT_TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd_HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final String K0S_DATA = "/var/lib/k0s";
+    private static final String K0S_DEFAULTS =
+            "apiVersion: k0s.k0sproject.io/v1beta1\nkind: ClusterConfig\nmetadata: {name: k0s}\n";
 
     NodeOutcome write(Distribution distribution, NodeUser user)
             throws IOException, CommandFailedException, RestoreException, InterruptedException {
@@ -60,7 +67,8 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
         disk.setMode(directory, 0700);
         boolean isWritten = false;
         try {
-            selected.build(staged).result().notes().forEach(note -> user.note("note: " + note));
+            ReplayResult built = selected.build(staged).result();
+            built.notes().forEach(note -> user.note("note: " + note));
             FileArchive files = files(distribution);
             List<String> plan = new ArrayList<>(List.of("Write " + selected.describe() + ", which is verified, to "
                     + directory + " for the restore of " + distribution + "."));
@@ -71,10 +79,10 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
             if (!user.confirms(plan, NodeUser.Consent.NONE)) {
                 return NodeOutcome.DRY_RUN;
             }
-            bumpRevision(staged).forEach(note -> user.note("note: " + note));
+            bumpRevision(staged, built.revision()).forEach(note -> user.note("note: " + note));
             List<String> commands = switch (distribution) {
-                case K3S -> rancher(staged, files, "k3s", "k3s");
-                case RKE2 -> rancher(staged, files, "rke2", "rke2-server");
+                case K3S -> rancher(staged, files, "k3s", 6443);
+                case RKE2 -> rancher(staged, files, "rke2", 9345);
                 case OPENSHIFT -> openShift(staged, files);
                 case K0S -> k0s(staged, files);
                 case TALOS ->
@@ -88,11 +96,17 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
             return new NodeOutcome(
                     NodeOutcome.Result.WRITTEN,
                     "written for " + distribution + "; nothing is restored yet",
-                    Map.of("directory", directory.toString()),
+                    new TreeMap<>(Map.of(
+                            "directory",
+                            directory.toString(),
+                            "steps",
+                            "from the sources and the manual of " + distribution
+                                    + "; Rekindle's tests have not run them")),
                     Stream.concat(
                                     commands.stream(),
                                     Stream.of("Delete " + directory + " afterwards: it has the cluster's Secrets."))
-                            .toList());
+                            .toList(),
+                    List.of());
         } finally {
             if (!isWritten) {
                 for (String name : disk.list(directory)) {
@@ -103,35 +117,31 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
         }
     }
 
-    /** Returns what was built, which damage may have changed. */
-    private Chosen chosen() {
-        return selected.chosen().orElseThrow();
+    /** Returns the time of what was built, which damage may have changed. Another tool's snapshot does not tell. */
+    private Instant time() {
+        return selected.chosen().map(chosen -> chosen.backup().time()).orElseGet(Instant::now);
     }
 
     private FileArchive files(Distribution distribution) throws IOException, CommandFailedException {
-        CatalogueEntry entry = chosen().backup();
-        if (!entry.hasFiles() && (distribution == Distribution.OPENSHIFT || distribution == Distribution.K0S)) {
+        Optional<CatalogueEntry> entry = selected.chosen().map(Chosen::backup).filter(CatalogueEntry::hasFiles);
+        if (entry.isEmpty() && (distribution == Distribution.OPENSHIFT || distribution == Distribution.K0S)) {
             throw Refusals.refused(
                     "FilesMissing",
-                    backups.url(entry) + " lacks the node's files, which the restore of " + distribution + " needs",
+                    selected.describe() + " lacks the node's files, which the restore of " + distribution + " needs",
                     "choose a backup that was taken with --control-plane, and with --recipient if it left its node");
         }
-        return entry.hasFiles() ? FileArchive.parse(backups.files(entry)) : new FileArchive(new TreeMap<>());
+        return entry.isPresent() ? FileArchive.parse(backups.files(entry.get())) : new FileArchive(new TreeMap<>());
     }
 
     /** Writes the bump into the snapshot, since most of these restores have none. They check its trailing SHA-256. Returns notes. */
-    private List<String> bumpRevision(Path snapshot) throws IOException {
-        long revision = chosen().revision();
+    private List<String> bumpRevision(Path snapshot, long revision) throws IOException {
         long highest = backups.memberships().stream()
                 .mapToLong(ClusterSituation.Membership::revision)
-                .reduce(chosen().highestRevision(), Math::max);
+                .reduce(selected.chosen().map(Chosen::highestRevision).orElse(revision), Math::max);
         DatabaseEdit edit;
         try (BboltFile database = BboltFile.open(snapshot)) {
             edit = RestoredDatabase.bump(
-                    database,
-                    new RevisionBump(SnapshotRestore.bumpedRevision(
-                                    highest, chosen().backup().time())
-                            - revision));
+                    database, new RevisionBump(SnapshotRestore.bumpedRevision(highest, time()) - revision));
         }
         try (DiskFile file = new PosixDisk().open(snapshot)) {
             for (DatabaseWrite write : edit.writes()) {
@@ -152,28 +162,41 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
         }
     }
 
-    private List<String> rancher(Path staged, FileArchive files, String name, String unit) throws IOException {
+    private List<String> rancher(Path staged, FileArchive files, String name, int port) throws IOException {
         Path unpacked = unpack(files);
+        SystemdUnit service = Profile.rancherUnit(new NodeRoot(unpacked), name);
+        String unit = service.name();
+        String config = "/etc/rancher/" + name + "/config.yaml";
         Optional<String> token = files.entries().keySet().stream()
                 .filter(path -> path.endsWith("/server/token"))
                 .findFirst();
         List<String> steps = new ArrayList<>();
         steps.add(
                 token.isPresent()
-                        ? "On a new machine, first put back its configuration: cp -a "
-                                + word(unpacked.resolve("etc/rancher")) + " /etc/"
+                        ? "On a new machine, first put back its configuration: cp -a " + word(unpacked.resolve("etc"))
+                                + " / && systemctl daemon-reload"
                         : "The backup lacks the token. On a new machine, add --token-file with a file that has the old one.");
         steps.add("Stop every server: systemctl stop " + unit);
+        steps.add("Here, remove server: from " + config
+                + " and its drop-ins, and --server and its variable from the unit. The reset refuses them.");
+        if (service.setting("ExecStart")
+                .filter(command -> command.matches(".*[\\s'\"]-.*"))
+                .isPresent()) {
+            // They may have a token.
+            steps.add("Add the other flags of ExecStart in " + service.file() + " to the next command.");
+        }
         steps.add("Here: " + name + " server --cluster-reset --etcd-s3=false --cluster-reset-restore-path="
                 + word(publish(staged, "snapshot.db"))
                 + token.map(path -> " --token-file=" + word(new NodeRoot(unpacked).resolve(path)))
                         .orElse("") + " && systemctl start " + unit);
-        steps.add("On each other server, move server/db in its data directory aside, then: systemctl start " + unit);
+        steps.add("On each other server, set server: to https://THIS-SERVER:" + port + " in " + config
+                + ". Without that, it starts a second, empty etcd.");
+        steps.add("There, move server/db in its data directory aside, then: systemctl start " + unit);
         return steps;
     }
 
     private List<String> openShift(Path staged, FileArchive files) throws IOException {
-        String time = OPENSHIFT_TIME.format(chosen().backup().time());
+        String time = OPENSHIFT_TIME.format(time());
         byte[] resources = files.renamed(path ->
                         below("/etc/kubernetes", path).filter(rest -> rest.startsWith("/static-pod-resources/")))
                 .toBytes();
@@ -181,14 +204,23 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
                 directory.resolve("static_kuberesources_" + time + ".tar.gz"), resources, DurableFiles.PRIVATE);
         Path _ = publish(staged, "snapshot_" + time + ".db");
         return List.of(
-                "On each other control-plane node: sudo -E /usr/local/bin/disable-etcd.sh",
-                "Here: sudo -E /usr/local/bin/cluster-restore.sh " + word(directory),
-                "Then follow OpenShift's procedure for your release. The backup fits only the patch release that it was taken from.");
+                "Follow OpenShift's procedure for your release. The backup fits only the patch release that it was taken from.",
+                "From 4.18, it stops etcd on each other control-plane node with: sudo -E /usr/local/bin/disable-etcd.sh",
+                "It restores here with: sudo -E /usr/local/bin/cluster-restore.sh " + word(directory));
     }
 
     private List<String> k0s(Path staged, FileArchive files) throws IOException {
         Path temporary = directory.resolve(".rekindle-archive");
-        files.renamed(path -> path.equals("/etc/k0s/k0s.yaml") ? Optional.of("/k0s.yaml") : below(K0S_DATA, path))
+        FileArchive others = files.renamed(path -> Optional.of(path).filter(_ -> !path.startsWith(K0S_DATA + "/")));
+        Path unpacked = unpack(others);
+        Path config = new NodeRoot(unpacked).resolve(Profile.k0sConfig(new NodeRoot(unpacked)));
+        files.renamed(path -> below(K0S_DATA, path))
+                .with(
+                        "/k0s.yaml",
+                        Files.exists(config)
+                                ? ByteString.copyFrom(Files.readAllBytes(config))
+                                : ByteString.copyFromUtf8(K0S_DEFAULTS),
+                        DurableFiles.PRIVATE)
                 .writeTo(
                         Channels.newOutputStream(LocalFiles.open(
                                 temporary,
@@ -198,9 +230,11 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
                         Map.of("etcd-snapshot.db", staged));
         Files.delete(staged);
         List<String> steps = new ArrayList<>();
-        FileArchive others = files.renamed(path -> Optional.of(path).filter(_ -> !path.startsWith(K0S_DATA + "/")));
+        if (!Files.exists(config)) {
+            steps.add("The node had no k0s.yaml, which k0s restore needs. The archive has one with k0s's defaults.");
+        }
         if (!others.entries().isEmpty()) {
-            steps.add("Put back the files in " + unpack(others) + ".");
+            steps.add("Put back the files in " + unpacked + ".");
         }
         steps.add("On a fresh controller: k0s restore " + word(publish(temporary, "k0s_backup.tar.gz")));
         steps.add("Start that controller, then join the others as new ones.");
@@ -209,9 +243,11 @@ record OwnRestore(BackupSource backups, SelectedSnapshot selected, Path director
 
     private List<String> kubespray(Path staged, FileArchive files) throws IOException {
         return List.of(
-                "Put back the node's files from " + unpack(files) + ", with their owners.",
-                "From the host of your inventory: ansible-playbook -i INVENTORY recover-control-plane.yml -e etcd_snapshot="
-                        + word(publish(staged, "snapshot.db")));
+                "Put back the CAs, the key of service accounts and the encryption configuration from " + unpack(files)
+                        + ", with their owners.",
+                "From the host of your inventory, set up the nodes with them: ansible-playbook -i INVENTORY cluster.yml",
+                "Then run this rekindle node restore again, with --roll-back. The snapshot is also in "
+                        + publish(staged, "snapshot.db") + ".");
     }
 
     private Path unpack(FileArchive files) throws IOException {

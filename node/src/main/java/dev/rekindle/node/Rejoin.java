@@ -5,6 +5,7 @@ import dev.rekindle.etcd.EtcdConnection;
 import dev.rekindle.etcd.EtcdMember;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.request.Content;
+import dev.rekindle.node.controlplane.StaticPod;
 import dev.rekindle.source.failure.CommandFailedException;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,28 +30,14 @@ record Rejoin(Session session, NodeRequest request, Machine machine, MemberProbe
         if (!removed.isEmpty()) {
             plan.add("etcd's old member " + Peer.names(removed) + " is removed first.");
         }
-        boolean isNew = machine.kind() == Machine.Kind.NEW_ADDRESS;
-        if (isNew) {
-            if (!session.user().confirms(plan, NodeUser.Consent.PROCEED)) {
-                return NodeOutcome.DRY_RUN;
-            }
-            session.state().write(journal);
-        } else if (!new MemberReplacer(session, machine, journal)
+        if (!new MemberReplacer(session, machine, journal)
                 .replace(new Content.Nothing(), _ -> session.user().confirms(plan, NodeUser.Consent.PROCEED))) {
             return NodeOutcome.DRY_RUN;
         }
-        var empty = new EmptyMachine(session);
         try (EtcdConnection connection = probe.connect(serving.peer())) {
             remove(connection, removed);
-            if (isNew) {
-                empty.putBackCluster();
-                empty.join(machine.self());
-            } else {
-                if (machine.kind() == Machine.Kind.OLD_ADDRESS) {
-                    empty.putBackNode();
-                }
-                add(connection);
-            }
+            new FileInstaller(session).install(journal);
+            add(connection);
         }
         session.state().write(journal.in(Journal.Phase.SERVED));
         return complete(journal);
@@ -68,6 +55,12 @@ record Rejoin(Session session, NodeRequest request, Machine machine, MemberProbe
                 .filter(old -> old.clusterId().equals(journal.clusterId()))
                 .findFirst();
         Optional<Journal> interrupted = known.filter(Journal::isUnfinished);
+        if (machine.placement().files().isPresent()) {
+            throw Refusals.refused(
+                    "AlreadyJoined",
+                    "this node's etcd serves, so its files are not replaced",
+                    "omit --name and --address, or stop etcd first");
+        }
         if (interrupted.isEmpty() && (known.isPresent() || !isRestored)) {
             return NodeOutcome.of(
                     NodeOutcome.Result.UNCHANGED,
@@ -111,9 +104,17 @@ record Rejoin(Session session, NodeRequest request, Machine machine, MemberProbe
 
     private List<Peer> removed(MemberState serving) throws CommandFailedException {
         List<Peer> members = serving.members().stream().map(Peer::of).toList();
+        Optional<String> unknown = request.replaced()
+                .filter(name -> members.stream().map(Peer::name).noneMatch(name::equals));
+        if (unknown.isPresent()) {
+            // An interrupted run may have removed it.
+            session.user()
+                    .note("warning: --replace " + unknown.get() + " is none of the members " + Peer.names(members));
+        }
         Predicate<Peer> isReplaced = peer -> peer.is(machine.self())
                 || peer.name().equals(machine.self().name())
-                || request.replaced().equals(Optional.of(peer.name()));
+                || request.replaced().equals(Optional.of(peer.name()))
+                || machine.isFormerSelf(peer);
         for (MemberState state : cluster.states().subList(1, cluster.states().size())) {
             boolean isMember = state.peer().isAmong(members);
             if (isMember && isReplaced.test(state.peer()) && state.runsEtcd()) {
@@ -167,7 +168,7 @@ record Rejoin(Session session, NodeRequest request, Machine machine, MemberProbe
                         .map(member -> member.id() == id ? self : Peer.of(member))
                         .toList()));
         new Components(session).startEtcd();
-        session.await("this member to catch up", () -> {
+        new ComponentWatch(session, StaticPod.ETCD).await("this member to catch up", session.timeout(), () -> {
             if (!self.isAmong(Peer.voters(etcd.maintenance().members().members()))) {
                 etcd.maintenance().promote(id);
             }

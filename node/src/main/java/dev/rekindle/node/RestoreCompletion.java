@@ -15,23 +15,16 @@ record RestoreCompletion(Session session) {
     NodeOutcome run(Journal begun) throws IOException, RestoreException, CommandFailedException, InterruptedException {
         Journal journal = begun;
         JoinTicket ticket = journal.joinTicket();
-        var empty = new EmptyMachine(session);
-        if (journal.phase() == Journal.Phase.CONFIRMED) {
-            switch (journal.machine()) {
-                case CONFIGURED -> {}
-                case OLD_ADDRESS -> empty.putBackNode();
-                case NEW_ADDRESS -> empty.putBackCluster();
-            }
+        var files = new FileInstaller(session);
+        if (journal.phase() == Journal.Phase.CONFIRMED
+                || (journal.phase() == Journal.Phase.REPLACED && files.awaitsKubeadm(journal))) {
+            files.install(journal);
             journal = advance(journal, Journal.Phase.REPLACED);
         }
-        if (journal.phase() == Journal.Phase.REPLACED && journal.machine() == Machine.Kind.NEW_ADDRESS) {
-            empty.init(journal.target());
-        } else {
-            if (journal.phase() == Journal.Phase.REPLACED && journal.role() == Journal.Role.FIRST) {
-                serveOthers(journal);
-            }
-            new Components(session).startEtcd();
+        if (journal.phase() == Journal.Phase.REPLACED && journal.role() == Journal.Role.FIRST) {
+            serveOthers(journal);
         }
+        new Components(session).startEtcd();
         var startup = new Startup(session);
         MemberStatus status = startup.awaitEtcd(Optional.of(journal.clusterId()), ticket.revision(), session.timeout());
         journal = advance(journal, Journal.Phase.SERVED);

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -23,9 +24,9 @@ record Session(NodeRoot root, NodeState state, NodeUser user, Duration timeout, 
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(30);
     private static final int LAST_LINES = 6;
 
-    /** A check that may pass later. Its exception says what is still missing. */
+    /** A check that may pass later. An {@link IOException} says what is still missing, and any other ends the wait. */
     interface Attempt<T> {
-        T run() throws IOException, InterruptedException;
+        T run() throws IOException, CommandFailedException, InterruptedException;
     }
 
     <T> T await(String what, Attempt<T> attempt) throws CommandFailedException, InterruptedException {
@@ -58,20 +59,24 @@ record Session(NodeRoot root, NodeState state, NodeUser user, Duration timeout, 
 
     /** Returns a program of the node, such as systemctl or kubeadm. */
     Path program(String name) throws CommandFailedException {
-        // sudo may leave out the directory of kubespray's programs.
-        return Stream.of((user.environment().getOrDefault("PATH", "") + ":/usr/local/bin:/opt/bin").split(":", -1))
-                .filter(directory -> !directory.isEmpty())
-                .map(directory -> Path.of(directory, name))
-                .filter(Files::isExecutable)
-                .findFirst()
+        return find(name, user)
                 .orElseThrow(() -> Refusals.failed(
                         "ProgramMissing",
                         name + " is not on the PATH",
                         "install it, or add its directory to the PATH"));
     }
 
-    /** Runs a program of the node. Its output goes to a private file, because kubeadm prints tokens. */
-    void run(String name, String... arguments) throws IOException, CommandFailedException, InterruptedException {
+    static Optional<Path> find(String program, NodeUser user) {
+        // sudo may leave out the directory of kubespray's programs.
+        return Stream.of((user.environment().getOrDefault("PATH", "") + ":/usr/local/bin:/opt/bin").split(":", -1))
+                .filter(directory -> !directory.isEmpty())
+                .map(directory -> Path.of(directory, program))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    /** Runs a program of the node, and returns its output. That goes to a private file, because it may have secrets. */
+    String run(String name, String... arguments) throws IOException, CommandFailedException, InterruptedException {
         Path log = state.directory().resolve(name + ".log");
         DurableFiles.write(log, new byte[0], DurableFiles.PRIVATE);
         List<String> command = Stream.concat(Stream.of(program(name).toString()), Stream.of(arguments))
@@ -82,9 +87,10 @@ record Session(NodeRoot root, NodeState state, NodeUser user, Duration timeout, 
                 .start();
         try {
             process.getOutputStream().close();
-            if (!process.waitFor(timeout) || process.exitValue() != 0) {
-                List<String> lines = new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
-                        .lines()
+            boolean hasFailed = !process.waitFor(timeout) || process.exitValue() != 0;
+            String output = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+            if (hasFailed) {
+                List<String> lines = output.lines()
                         .filter(line -> !line.matches("(?i).*(token|certificate.key).*"))
                         .toList();
                 throw Refusals.failed(
@@ -94,6 +100,7 @@ record Session(NodeRoot root, NodeState state, NodeUser user, Duration timeout, 
                                         " / ", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size())),
                         "see " + log + ", fix the cause, and run the same command again");
             }
+            return output;
         } finally {
             process.destroy();
         }

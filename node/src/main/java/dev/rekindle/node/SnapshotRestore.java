@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Restores a snapshot on the first node of a new cluster, or on one that joins it before it has a quorum. */
@@ -135,7 +136,7 @@ record SnapshotRestore(
     /** Returns the journal of the replaced member, or empty after a dry run. */
     Optional<Journal> join(JoinTicket ticket)
             throws IOException, RestoreException, CommandFailedException, InterruptedException {
-        if (machine.kind() == Machine.Kind.NEW_ADDRESS || !machine.self().isAmong(ticket.members())) {
+        if (machine.hasNewAddress() || !machine.self().isAmong(ticket.members())) {
             throw Refusals.refused(
                     "NotAMember",
                     "this machine is none of the members that " + ticket.first().name()
@@ -208,9 +209,6 @@ record SnapshotRestore(
         try (var snapshot = new StagedSnapshot(database, machine.etcd().root())) {
             List<String> checked = new ArrayList<>(snapshot.requireFit(saved));
             snapshot.unfinishedRestores().ifPresent(checked::add);
-            if (machine.kind() == Machine.Kind.NEW_ADDRESS) {
-                new EmptyMachine(session).prepareInit(machine, snapshot);
-            }
             return checked;
         }
     }
@@ -236,8 +234,7 @@ record SnapshotRestore(
     /** Returns the members with this node first. */
     List<Peer> newMembers() throws CommandFailedException {
         List<Peer> members = cluster.members();
-        boolean isAlone =
-                request.onlyThisNode() || machine.kind() == Machine.Kind.NEW_ADDRESS || lacksFilesForQuorum(members);
+        boolean isAlone = request.onlyThisNode() || machine.hasNewAddress() || lacksFilesForQuorum(members);
         if (!isAlone && !machine.self().isAmong(members)) {
             throw Refusals.refused(
                     "NotAMember",
@@ -250,6 +247,7 @@ record SnapshotRestore(
                         members.stream().filter(peer -> !isAlone && !peer.is(machine.self())))
                 .toList();
         List<Peer> alive = cluster.outside(chosen).stream()
+                .filter(state -> !machine.isFormerSelf(state.peer()) || state.runsEtcd())
                 .filter(state -> state.runsEtcd() || (state.peer().isAmong(members) && probe.isAlive(state.peer())))
                 .map(MemberState::peer)
                 .toList();
@@ -265,9 +263,7 @@ record SnapshotRestore(
 
     /** An empty machine cannot start as its old member without that member's files. */
     private boolean lacksFilesForQuorum(List<Peer> members) {
-        List<Peer> saved = backups.withFiles().stream()
-                .flatMap(entry -> Machine.sourceOf(entry).stream())
-                .toList();
+        List<Peer> saved = machine.placement().savedMembers();
         return machine.kind() == Machine.Kind.OLD_ADDRESS
                 && 2
                                 * members.stream()
@@ -326,15 +322,19 @@ record SnapshotRestore(
         List<String> plan = new ArrayList<>(machine.plan());
         List<Peer> others = ticket.members().subList(1, ticket.members().size());
         List<Peer> left = cluster.members().stream()
-                .filter(peer -> !peer.isAmong(ticket.members()))
+                .filter(peer -> !peer.isAmong(ticket.members()) && !machine.isFormerSelf(peer))
                 .toList();
         if (!others.isEmpty()) {
             plan.add("Then you run one command on " + Peer.names(others)
                     + ". The API is down until most members have run it.");
         }
         if (!left.isEmpty()) {
-            plan.add("The new cluster has only this node. " + Peer.names(left)
-                    + " must never start with their old disks.");
+            plan.add("The new cluster has only this node. The old disks of "
+                    + left.stream()
+                            .map(peer ->
+                                    peer.name() + " at " + peer.peerEndpoint().host())
+                            .collect(Collectors.joining(", "))
+                    + " must never start again.");
         }
         return plan;
     }

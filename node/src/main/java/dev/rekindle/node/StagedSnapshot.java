@@ -120,7 +120,7 @@ final class StagedSnapshot implements AutoCloseable {
     }
 
     /** Returns an entry of a ConfigMap in {@code kube-system}. */
-    Optional<ByteString> configMapEntry(String configMap, String entry) throws IOException {
+    private Optional<ByteString> configMapEntry(String configMap, String entry) throws IOException {
         byte[] key = (profile.prefix() + "/configmaps/kube-system/" + configMap).getBytes(StandardCharsets.UTF_8);
         try {
             return file.get(key, SnapshotFile.CURRENT)

@@ -1,5 +1,7 @@
 package dev.rekindle.node;
 
+import dev.rekindle.common.names.ControlPlaneNames;
+import dev.rekindle.common.text.ShellWord;
 import dev.rekindle.etcd.MemberStatus;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.failure.RestoreException;
@@ -102,6 +104,17 @@ record Undo(Session session) {
 
     private void requireOldData(List<Journal> journals) throws IOException, CommandFailedException {
         for (Journal journal : journals) {
+            Optional<Path> archive = journal.archive();
+            if (journal.hasMoved() && archive.isPresent()) {
+                throw Refusals.refused(
+                        "AddressChanged",
+                        "the old data is that of a member at "
+                                + journal.move().orElseThrow().oldAddress(),
+                        "save it, and restore that file: rekindle salvage "
+                                + ShellWord.quote(
+                                        archive.get().resolveSibling("").toString()) + " --from "
+                                + ControlPlaneNames.DIRECTORY + " --to old.db");
+            }
             boolean hadNoData = journal.archive().isEmpty()
                     && (journal.hasReplacedData() || journal.phase() != Journal.Phase.CONFIRMED);
             if (hadNoData || journal.machine() != Machine.Kind.CONFIGURED) {

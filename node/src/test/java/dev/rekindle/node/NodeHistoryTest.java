@@ -60,6 +60,7 @@ class NodeHistoryTest {
                     directory.toString(),
                     none,
                     none,
+                    Optional.empty(),
                     Optional.empty()));
             Files.setLastModifiedTime(state.directory().resolve("journal-1.json"), FileTime.fromMillis(1000));
             List<HistoryRecord> records = NodeHistory.read(root);

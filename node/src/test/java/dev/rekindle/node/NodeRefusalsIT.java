@@ -52,6 +52,7 @@ class NodeRefusalsIT {
         etcd = EtcdProcess.of(EtcdVersion.V3_6).tls(tls).start();
         other = new Peer(etcd.plan().name(), List.of(etcd.plan().peerUrl()));
         write("/etc/hostname", "self");
+        DurableFiles.write(root.resolve("/bin/systemctl"), new byte[0], 0700);
         // Members share their client port, and here their address too.
         write("/etc/etcd.env", """
                 ETCD_NAME=self
@@ -150,7 +151,12 @@ class NodeRefusalsIT {
     private Machine machine(Machine.Kind kind) throws Exception {
         var target = new Target(
                 root.resolve("/var/lib/etcd"), Optional.empty(), ExistingData.ARCHIVE, new Ownership.Inherited());
-        return new Machine(kind, Peer.of(session.etcd()), session.etcd(), target);
+        return new Machine(
+                new Placement(kind, root, Optional.empty(), Optional.empty(), List.of()),
+                Peer.of(session.etcd()),
+                session.etcd(),
+                target,
+                List.of());
     }
 
     private static NodeRequest request(Optional<String> replaced) {
@@ -175,7 +181,7 @@ class NodeRefusalsIT {
         DurableFiles.write(root.resolve(file), text.getBytes(UTF_8), DurableFiles.PRIVATE);
     }
 
-    private static final class DryRunUser implements NodeUser {
+    private final class DryRunUser implements NodeUser {
         @Override
         public boolean confirms(List<String> plan, Consent consent) {
             return false;
@@ -183,7 +189,7 @@ class NodeRefusalsIT {
 
         @Override
         public Map<String, String> environment() {
-            return Map.of();
+            return Map.of("PATH", root.resolve("/bin").toString());
         }
 
         @Override

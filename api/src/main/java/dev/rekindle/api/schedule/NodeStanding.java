@@ -58,13 +58,18 @@ public record NodeStanding(
         @JsonPropertyDescription(
                 "Present while the node records no changes and etcd's WAL does not reach its newest backup. Example: etcd's WAL no longer reaches the newest backup.")
         @Sentence
-        @Nullable String walGap) {
+        @Nullable String walGap,
+
+        @JsonPropertyDescription(
+                "What a restore from the node's newest backup cannot do. Example: this node can come back only at its old address.")
+        @Size(max = 8) List<@Size(max = 4096) String> gaps) {
 
     public NodeStanding {
         copies = Absent.list(copies);
+        gaps = Absent.list(gaps);
     }
 
-    /** Creates a state without {@code walGap}. */
+    /** Creates a state without {@code walGap} and {@code gaps}. */
     public NodeStanding(
             String name,
             @Nullable Instant reportTime,
@@ -93,7 +98,8 @@ public record NodeStanding(
                 problem,
                 continuous,
                 drills,
-                null);
+                null,
+                List.of());
     }
 
     /** Creates a state without {@code drills}. */

@@ -4,8 +4,10 @@ import dev.rekindle.cli.snapshot.TimeConverter;
 import dev.rekindle.cli.store.NodeRootOption;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.ToolVersion;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.node.NodeCommands;
 import dev.rekindle.node.NodeOutcome;
+import dev.rekindle.source.failure.ErrorReport;
 import java.time.Duration;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,5 +41,15 @@ final class NodeOptions {
         var user = new TerminalUser(console, dryRun, yes, allowsRollback);
         NodeOutcome outcome = action.run(new NodeCommands(root.root(console), user, timeout, ToolVersion.text()));
         console.result(new NodeOutput(outcome, user.plan()));
+        if (!outcome.faults().isEmpty()) {
+            throw new ErrorReport(
+                            ExitCode.TARGET,
+                            "ClusterNotWorking",
+                            String.join("\n  ", outcome.faults()),
+                            "",
+                            "",
+                            "fix that; the data is in place, and needs no further restore")
+                    .asException();
+        }
     }
 }

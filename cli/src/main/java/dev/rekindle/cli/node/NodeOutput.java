@@ -27,6 +27,10 @@ record NodeOutput(NodeOutcome outcome, List<String> plan) implements CommandOutp
         for (String step : outcome.remaining()) {
             out.line("  " + Printable.sanitize(step));
         }
+        int steps = outcome.remaining().size();
+        if (steps > 0) {
+            out.line(steps == 1 ? "1 step remains." : steps + " steps remain.");
+        }
     }
 
     @Override
@@ -39,6 +43,7 @@ record NodeOutput(NodeOutcome outcome, List<String> plan) implements CommandOutp
         }
         write(json, "plan", plan);
         write(json, "remaining", outcome.remaining());
+        write(json, "faults", outcome.faults());
         json.writeEndObject();
     }
 

@@ -16,7 +16,9 @@ import picocli.CommandLine.Option;
         header = "Makes this node a member again of a cluster that still serves.",
         description = {
             "Use it when one node has lost its etcd data, or its whole disk. It keeps the node's old data, replaces its member in etcd, and lets"
-                    + " the others fill it. No data is lost. An empty machine needs --recovery-file for its files."
+                    + " the others fill it. No data is lost. An empty machine needs --recovery-file for its files.",
+            "",
+            "On a host whose etcd runs elsewhere, it starts the API server and the controllers anew."
         },
         footer = {"  rekindle node rejoin --dry-run"})
 final class NodeRejoinCommand implements Subcommand {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         header = "Restores this node's etcd and control plane from a backup.",
         description = {
             "It verifies and stages the backup, checks CA and encryption keys, shows what is lost, and asks once. Only then does it stop the"
-                    + " control plane. It keeps the old data, bumps the revision, and verifies etcd and the API server.",
+                    + " control plane. It keeps the old data, bumps the revision, and checks that the cluster works. If it does not, the exit code is 30.",
             "",
             "With several control-plane nodes, the first prints one command for the others, and waits for them. On an empty machine, the node's"
                     + " files come from the backup too. After an interruption, run the same command again.",
@@ -99,8 +99,10 @@ final class NodeRestoreCommand implements Subcommand {
         Optional<NodeRequest> request = selects || join.isPresent() || source.namesBackup()
                 ? Optional.of(source.request(join, onlyThisNode, Optional.empty(), point, before, own))
                 : Optional.empty();
-        if (request.isEmpty() && onlyThisNode) {
-            throw ErrorReport.usage("--only-this-node names no backup", "add --latest, --from or --roll-forward")
+        if (request.isEmpty() && (onlyThisNode || source.movesNode())) {
+            throw ErrorReport.usage(
+                            (onlyThisNode ? "--only-this-node names" : "--name and --address name") + " no backup",
+                            "add --latest, --from or --roll-forward")
                     .asException();
         }
         options.run(console, rollBack, commands -> commands.restore(request, distribution, directory));

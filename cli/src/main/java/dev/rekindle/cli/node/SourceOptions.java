@@ -16,7 +16,7 @@ import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options that lead to backups, and those of an empty machine. */
+/** The options that lead to backups, and those that move a node. */
 final class SourceOptions {
     @Option(
             names = "--from",
@@ -31,18 +31,22 @@ final class SourceOptions {
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "For an empty machine with a new address: its node name (default: the host name).")
+            description = "The name that this Node is to have (default: its own, or an empty machine's host name).")
     private Optional<String> name = Optional.empty();
 
     @Option(
             names = "--address",
             paramLabel = "IP",
             description =
-                    "For an empty machine with a new address: that address (default: the one that leads to the old members).")
+                    "The address that this node is to have (default: its own, or on an empty machine the one that leads to the old members).")
     private Optional<String> address = Optional.empty();
 
     boolean namesBackup() {
         return from.isPresent();
+    }
+
+    boolean movesNode() {
+        return name.isPresent() || address.isPresent();
     }
 
     NodeRequest request(

@@ -112,8 +112,8 @@ public final class EtcdOptions {
     }
 
     /** Returns the endpoints of the flag, or else a node's own. etcdctl's variables may be meant for another etcd. */
-    public List<Endpoint> endpointsOr(Endpoint own, Console console) throws CommandFailedException {
-        return endpoints == null ? List.of(own) : endpoints(console);
+    public List<Endpoint> endpointsOr(List<Endpoint> own, Console console) throws CommandFailedException {
+        return endpoints == null ? own : endpoints(console);
     }
 
     /** Returns the settings with a node's own certificates, unless flags name others. */

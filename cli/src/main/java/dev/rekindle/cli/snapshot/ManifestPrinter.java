@@ -47,6 +47,9 @@ public final class ManifestPrinter {
                                         .map(files -> ByteSize.of(files.object().size())
                                                 + (files.encoding().isPresent() ? ", encrypted" : ""))
                                         .orElse("not stored")));
+        manifest.controlPlane()
+                .flatMap(ControlPlane::leftOut)
+                .ifPresent(mounts -> facts.add("  left out", String.join(", ", mounts)));
         warnings(manifest).forEach(warning -> facts.add("  warning", warning));
         facts.print(out);
         for (SeenMember member : source.members()) {
@@ -106,6 +109,13 @@ public final class ManifestPrinter {
                 plane.files()
                         .map(files -> files.encoding().isPresent() ? "encrypted" : "plain")
                         .orElse("none"));
+        if (plane.leftOut().isPresent()) {
+            json.writeFieldName("leftOut");
+            json.writeArray(
+                    plane.leftOut().get().toArray(String[]::new),
+                    0,
+                    plane.leftOut().get().size());
+        }
         json.writeEndObject();
     }
 
@@ -137,9 +147,11 @@ public final class ManifestPrinter {
 
     /** Returns why a backup is worth less than it seems. */
     public static List<String> warnings(Manifest manifest) {
-        return Stream.concat(
+        return Stream.of(
                         KeyspaceRules.warning(manifest.snapshot().bootRevision()).stream(),
-                        withoutFiles(manifest).stream())
+                        withoutFiles(manifest).stream(),
+                        manifest.controlPlane().flatMap(ControlPlane::gaps).orElse(List.of()).stream())
+                .flatMap(warnings -> warnings)
                 .toList();
     }
 

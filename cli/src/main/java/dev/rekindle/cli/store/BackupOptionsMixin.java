@@ -151,7 +151,7 @@ public final class BackupOptionsMixin {
         }
         return new BackupJob(
                 url,
-                etcd.endpointsOr(profile.endpoint(), console),
+                etcd.endpointsOr(profile.endpoints(), console),
                 etcd.connectionOr(profile.tls(), console),
                 Optional.of(node));
     }

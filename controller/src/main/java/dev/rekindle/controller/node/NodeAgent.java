@@ -120,7 +120,14 @@ public final class NodeAgent implements AutoCloseable {
                     .ifPresent(schedule -> report(
                             schedule,
                             api,
-                            new OwnStanding(disk, copies, list::nameOf, plan.logWindow(), activeSince, now)));
+                            new OwnStanding(
+                                    disk,
+                                    copies,
+                                    list::nameOf,
+                                    plan.logWindow(),
+                                    api.nodes().size(),
+                                    activeSince,
+                                    now)));
         }
         return api.backups().stream().anyMatch(BackupList::isOpenRequest)
                 ? REQUEST_POLL_INTERVAL

@@ -9,10 +9,13 @@ import dev.rekindle.backup.keep.KeepReport;
 import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.controller.status.StatusText;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
+import dev.rekindle.repository.manifest.ControlPlane;
+import dev.rekindle.repository.manifest.Manifest;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +24,7 @@ import java.util.function.Function;
 /**
  * Computes a node's entry in the schedule's status.
  *
+ * @param agents the number of nodes that run one
  * @param activeSince when the pod started, or the node's times changed after that
  */
 @RecordBuilder.Include(NodeStanding.class)
@@ -30,11 +34,13 @@ record OwnStanding(
         List<CopyState> copies,
         Function<CatalogueEntry, String> names,
         Optional<Duration> logWindow,
+        int agents,
         Instant activeSince,
         Instant now) {
     /** An unchanged entry is written this often, to show that the node is alive. */
     static final Duration REPORT_INTERVAL = Duration.ofSeconds(50);
 
+    private static final int MAX_GAPS = 8;
     private static final Duration OVERDUE_TIMEOUT = Duration.ofMinutes(2);
 
     /** Returns {@code before} if nothing needs to be written. A new entry still has its activity. */
@@ -60,6 +66,7 @@ record OwnStanding(
                 .drills(NodeDrillReports.of(disk.drills()).orElse(null))
                 .missedRuns(report.missedRuns())
                 .walGap(report.walGap().orElse(null))
+                .gaps(newest.map(NodeDisk::manifest).map(this::gaps).orElse(List.of()))
                 .copies(copies.stream()
                         .map(state -> state.standing(disk.backups(), before.copies()))
                         .toList())
@@ -79,6 +86,20 @@ record OwnStanding(
                         .freeBytes(disk.freeBytes())
                         .continuous(continuous)
                         .build();
+    }
+
+    private List<String> gaps(Manifest manifest) {
+        List<String> gaps = new ArrayList<>(
+                manifest.controlPlane().flatMap(ControlPlane::gaps).orElse(List.of()));
+        int members = manifest.snapshot().members().size();
+        if (members > agents
+                && manifest.controlPlane()
+                        .filter(plane -> plane.distribution().equals("kubeadm"))
+                        .isPresent()) {
+            gaps.add("etcd has " + members + " members, but backups are taken on only " + agents
+                    + " of their Nodes; on one that lacks its role, run: kubeadm init phase mark-control-plane");
+        }
+        return gaps.stream().limit(MAX_GAPS).map(StatusText::truncate).toList();
     }
 
     private ScheduledRun run(KeepReport.FailedRun run) {

@@ -69,7 +69,7 @@ class NodeStatusTest {
                         schedule, new ApiState(nodes, Optional.of(schedule), List.of()), now)
                 .with(
                         "m1",
-                        before -> new OwnStanding(disk, List.of(), disk::nameOf, Optional.empty(), START, now)
+                        before -> new OwnStanding(disk, List.of(), disk::nameOf, Optional.empty(), 1, START, now)
                                 .after(before, schedule.getSpec()));
 
         assertThat(status.message()).startsWith(message);
@@ -113,7 +113,7 @@ class NodeStatusTest {
 
     private static OwnStanding reporting(KeepReport report) {
         var disk = new NodeDisk("m1", List.of(), report, KeptDrills.NONE, 0);
-        return new OwnStanding(disk, List.of(), disk::nameOf, Optional.empty(), START, START);
+        return new OwnStanding(disk, List.of(), disk::nameOf, Optional.empty(), 1, START, START);
     }
 
     private static OwnStanding recording(int reportedSecond, int second) {
@@ -125,6 +125,6 @@ class NodeStatusTest {
                 KeepReport.NONE.withContinuous(Optional.of(status)).withContinuousTime(time),
                 KeptDrills.NONE,
                 0);
-        return new OwnStanding(disk, List.of(), disk::nameOf, Optional.empty(), START, START.plusSeconds(second));
+        return new OwnStanding(disk, List.of(), disk::nameOf, Optional.empty(), 1, START, START.plusSeconds(second));
     }
 }

@@ -124,6 +124,10 @@ final class ControlPlaneFacts {
                         "node " + node.text("/name") + ": " + node.text("/walGap")
                                 + "; back up more often, schedule with --continuous, or raise etcd's --max-wals",
                         SCHEDULE + " --continuous")));
+        each("/status/nodes")
+                .forEach(node -> node.each("/gaps")
+                        .forEach(gap -> advice.add(new Trouble(
+                                "node " + node.text("/name") + ": " + gap.text(""), backUp(node.text("/name"))))));
         List<Copy> copies = status().copies();
         if (schedule.isEmpty() && mayReadSchedule) {
             advice.add(new Trouble(
@@ -143,9 +147,12 @@ final class ControlPlaneFacts {
         return advice;
     }
 
+    private static String backUp(String node) {
+        return "kubectl rekindle backup " + ControlPlaneNames.ETCD + " --node " + ShellWord.quote(node) + " --wait";
+    }
+
     private Optional<Trouble> adviceOnFiles(BackupSummary.OnNode backup) {
-        String again = "kubectl rekindle backup " + ControlPlaneNames.ETCD + " --node " + ShellWord.quote(backup.name())
-                + " --wait";
+        String again = backUp(backup.name());
         if (!backup.withFiles()) {
             return Optional.of(new Trouble(
                     "node " + backup.name()

@@ -16,7 +16,8 @@ public enum ControlPlaneKind {
     K0S("k0s runs etcd outside the cluster; on each controller, run: rekindle keep --control-plane"),
     OTHER_DATASTORE(
             "no node runs etcd: the cluster uses SQLite, dqlite or an external datastore; back that up with its own tools"),
-    EXTERNAL("etcd runs outside the cluster; run rekindle keep on its hosts"),
+    EXTERNAL(
+            "etcd runs outside the cluster; run rekindle keep on its hosts, and with --control-plane on the API hosts"),
     UNKNOWN("no node shows an etcd; unless a provider holds it, run rekindle keep on its hosts");
 
     private static final String ROLE = "node-role.kubernetes.io/";

@@ -70,7 +70,11 @@ class ControlPlaneCommandsIT {
         nodes.backup("m2", 2, completed(5) + "node: {name: m2, files: [{path: /a.db, size: 1}]}");
         nodes.report(
                 "Scheduled",
-                nodes.standing("m1", 2, 0, "copies: [{destination: far, missing: refused}], walGap: the WAL is short"),
+                nodes.standing(
+                        "m1",
+                        2,
+                        0,
+                        "copies: [{destination: far, missing: refused}], walGap: the WAL is short, gaps: [a key is missing]"),
                 nodes.standing("m2", 2, 0, "problem: the disk is full"),
                 nodes.standing("m3", 1, 6, ""));
         assertThat(status())
@@ -79,6 +83,7 @@ class ControlPlaneCommandsIT {
                         "m1: its newest backup has no copy in far: refused",
                         "m1: a certificate in its newest backup expires",
                         "m1: the WAL is short; back up more often",
+                        "m1: a key is missing",
                         "m2: the disk is full",
                         "m2: its newest backup lacks",
                         "m3: it has not reported since",

@@ -1,5 +1,6 @@
 package dev.rekindle.node.controlplane;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.rekindle.etcd.TlsFiles;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -41,29 +43,57 @@ public final class ApiServerCheck implements AutoCloseable {
         return JSON.readTree(get("/api/v1/secrets?limit=20")).path("items").size();
     }
 
-    /** Returns the names of all Nodes, and whether each is labelled as a control plane's. */
-    public Map<String, Boolean> nodes() throws IOException, InterruptedException {
-        Map<String, Boolean> nodes = new TreeMap<>();
-        JSON.readTree(get("/api/v1/nodes"))
+    /** Lists objects by name, in order, with their resource versions. */
+    public Map<String, String> versions(String list) throws IOException, InterruptedException {
+        Map<String, String> versions = new TreeMap<>();
+        JSON.readTree(get(list))
                 .path("items")
-                .forEach(node -> nodes.put(
-                        node.at("/metadata/name").asText(),
-                        node.at("/metadata/labels").has("node-role.kubernetes.io/control-plane")));
-        return nodes;
+                .forEach(item -> versions.put(
+                        item.at("/metadata/name").asText(),
+                        item.at("/metadata/resourceVersion").asText()));
+        return versions;
+    }
+
+    /** Returns one whole object, if it exists. */
+    public Optional<JsonNode> find(String path) throws IOException, InterruptedException {
+        HttpResponse<String> response = send(request(path));
+        return response.statusCode() == 404 ? Optional.empty() : Optional.of(JSON.readTree(body(response, path)));
+    }
+
+    /** Applies a JSON merge patch. */
+    public void patch(String path, JsonNode patch) throws IOException, InterruptedException {
+        String _ = body(
+                send(request(path)
+                        .header("Content-Type", "application/merge-patch+json")
+                        .method("PATCH", HttpRequest.BodyPublishers.ofString(patch.toString()))),
+                path);
+    }
+
+    /** Deletes the objects of a list. */
+    public void delete(String list) throws IOException, InterruptedException {
+        String _ = body(send(request(list).DELETE()), list);
     }
 
     private String get(String path) throws IOException, InterruptedException {
-        HttpResponse<String> response;
+        return body(
+                send(request(path)
+                        .header("Accept", "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1, */*")),
+                path);
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create(url + path)).timeout(TIMEOUT);
+    }
+
+    private HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
         try {
-            response = https.send(
-                    HttpRequest.newBuilder(URI.create(url + path))
-                            .header("Accept", "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1, */*")
-                            .timeout(TIMEOUT)
-                            .build(),
-                    HttpResponse.BodyHandlers.ofString());
+            return https.send(request.build(), HttpResponse.BodyHandlers.ofString());
         } catch (ConnectException e) {
             throw new IOException("nothing listens at " + url, e);
         }
+    }
+
+    private String body(HttpResponse<String> response, String path) throws IOException {
         if (response.statusCode() != 200) {
             throw new IOException(url + path + " answers " + response.statusCode() + " "
                     + response.body()

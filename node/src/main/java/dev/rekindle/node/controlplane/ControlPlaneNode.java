@@ -2,6 +2,7 @@ package dev.rekindle.node.controlplane;
 
 import com.google.protobuf.ByteString;
 import dev.rekindle.backup.ControlPlaneSource;
+import dev.rekindle.common.names.ControlPlaneNames;
 import dev.rekindle.etcd.EtcdException;
 import dev.rekindle.etcd.EtcdKv;
 import dev.rekindle.etcd.KvEntry;
@@ -12,9 +13,11 @@ import dev.rekindle.source.failure.CommandFailedException;
 import dev.rekindle.source.failure.ErrorReport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -72,7 +75,33 @@ public record ControlPlaneNode(NodeRoot root, Distribution distribution, List<St
 
     @Override
     public byte[] archive() throws IOException {
-        return files(profile()).toBytes();
+        return files().toBytes();
+    }
+
+    /** Other pods may write to their mounts at any time. */
+    @Override
+    public boolean isCurrent(byte[] archive) throws IOException {
+        return files(profile())
+                .changedSince(FileArchive.parse(archive))
+                .entries()
+                .isEmpty();
+    }
+
+    /** Reads what a backup saves. */
+    public FileArchive files() throws IOException {
+        return files(profile()).and(mounts().files());
+    }
+
+    private PodMounts mounts() throws IOException {
+        if (!distribution.isRestoredHere()) {
+            return new PodMounts(new FileArchive(new TreeMap<>()), List.of());
+        }
+        List<String> data = new ArrayList<>(List.of(ControlPlaneNames.DIRECTORY));
+        LocalEtcd.find(root)
+                .ifPresent(etcd -> Stream.of("data-dir", "wal-dir")
+                        .flatMap(flag -> etcd.path(flag).stream())
+                        .forEach(data::add));
+        return PodMounts.read(root, data);
     }
 
     private FileArchive files(Profile profile) throws IOException {
@@ -80,7 +109,8 @@ public record ControlPlaneNode(NodeRoot root, Distribution distribution, List<St
         return FileArchive.read(
                 root,
                 Stream.concat(profile.paths().stream(), included.stream()).toList(),
-                path -> path.equals("/etc/kubernetes/tmp") || path.endsWith(".log"));
+                path -> path.equals("/etc/kubernetes/tmp") || PodMounts.isLog(path),
+                FileArchive.Limit.ALL);
     }
 
     @Override
@@ -100,13 +130,26 @@ public record ControlPlaneNode(NodeRoot root, Distribution distribution, List<St
                         .flatMap(node -> StoredObjects.kubeletVersion(node.value()));
             }
         }
+        List<String> gaps = new ArrayList<>(distribution.isRestoredHere() ? BackupGaps.of(root) : List.of());
+        List<String> lacking = keys.orElse(List.of()).stream()
+                .filter(key -> !encryption.has(key))
+                .toList();
+        if (!lacking.isEmpty()) {
+            gaps.addFirst("the snapshot has values that are encrypted with " + String.join(" and ", lacking)
+                    + ", which the node's files lack; keep that key with the backups");
+        }
+        List<String> leftOut = mounts().leftOut().stream()
+                .filter(mount -> included.stream().noneMatch(path -> mount.startsWith(path + " ")))
+                .toList();
         return new ControlPlane(
                 distribution.toString(),
                 version,
                 profile.node(),
                 files(profile).certificatesExpire(),
                 keys,
-                Optional.empty());
+                Optional.empty(),
+                Optional.of(gaps).filter(all -> !all.isEmpty()),
+                Optional.of(leftOut).filter(all -> !all.isEmpty()));
     }
 
     /** Asks etcd, because the free pages of a snapshot still name keys that were rotated away. */

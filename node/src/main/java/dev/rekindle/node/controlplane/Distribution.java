@@ -11,7 +11,12 @@ public enum Distribution {
     RKE2(root -> root.has(Profile.rancherServer(root, "rke2") + "/tls/etcd"), root -> Profile.rancher(root, "rke2")),
     K3S(root -> root.has(Profile.rancherServer(root, "k3s") + "/tls/etcd"), root -> Profile.rancher(root, "k3s")),
     K0S(root -> root.has("/var/lib/k0s/pki/etcd"), Profile::k0s),
-    KUBEADM(root -> StaticPod.find(root, StaticPod.ETCD).isPresent(), Profile::kubeadm),
+    /** Also a host with an API server whose etcd runs elsewhere. */
+    KUBEADM(
+            root -> StaticPod.find(root, StaticPod.ETCD).isPresent()
+                    || (!root.has(LocalEtcd.ENVIRONMENT_FILE)
+                            && StaticPod.find(root, StaticPod.API_SERVER).isPresent()),
+            Profile::kubeadm),
     KUBESPRAY(root -> root.has(LocalEtcd.ENVIRONMENT_FILE), Profile::kubeadm),
     /** Runs no program of ours on its nodes. Only its restore can be prepared. */
     TALOS(_ -> false, _ -> {
@@ -53,6 +58,11 @@ public enum Distribution {
     /** Reads the settings of a node of this distribution. */
     public Profile profile(NodeRoot root) throws IOException {
         return profile.read(root);
+    }
+
+    /** Returns whether Rekindle restores its nodes itself. */
+    public boolean isRestoredHere() {
+        return this == KUBEADM || this == KUBESPRAY;
     }
 
     /** Returns the name in manifests. */

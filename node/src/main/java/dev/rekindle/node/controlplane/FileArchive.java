@@ -10,9 +10,12 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -25,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -69,16 +73,37 @@ public record FileArchive(SortedMap<String, Entry> entries, Map<String, Integer>
         }
     }
 
-    /** Reads files and directories, and what links among them lead to. Missing paths are left out. */
-    static FileArchive read(NodeRoot root, List<String> paths, Predicate<String> excluded) throws IOException {
+    /** How much may be read. */
+    record Limit(int mebibytes, int files) {
+        static final Limit ALL = new Limit(FilesScan.MAX_BYTES >> 21, Integer.MAX_VALUE);
+    }
+
+    /** There is more than a {@link Limit} allows. */
+    static final class LimitException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        LimitException(String message) {
+            super(message);
+        }
+    }
+
+    /**
+     * Reads files and directories, and what links among them lead to. Missing paths are left out. A path that leads through a
+     * link to another disk keeps its name, since the next machine may have other disks.
+     */
+    static FileArchive read(NodeRoot root, List<String> paths, Predicate<String> excluded, Limit limit)
+            throws IOException {
         var disk = new PosixDisk();
         SortedMap<String, Entry> entries = new TreeMap<>();
         Set<String> seen = new HashSet<>();
         var pending = new ArrayDeque<>(paths);
         long bytes = 0;
         while (!pending.isEmpty()) {
-            Path path = root.resolve(pending.remove());
-            String name = root.nameOf(path);
+            String name = normalize(pending.remove());
+            boolean isTop = paths.contains(name) && parents(name).stream().noneMatch(paths::contains);
+            Path path = isTop && Files.isDirectory(root.resolve(name))
+                    ? root.resolve(name).toRealPath()
+                    : root.locate(name);
             Optional<DiskEntry> found = !excluded.test(name) && seen.add(name) ? disk.stat(path) : Optional.empty();
             if (found.isEmpty()) {
                 continue;
@@ -91,8 +116,9 @@ public record FileArchive(SortedMap<String, Entry> entries, Map<String, Integer>
                 pending.add(Path.of(name).resolveSibling(target).toString());
             } else if (found.get().kind() == DiskEntry.Kind.FILE) {
                 bytes += found.get().size();
-                if (bytes > FilesScan.MAX_BYTES / 2) {
-                    throw new IOException("the control plane's files are larger than 16 MiB, of which " + name + " has "
+                if (bytes > (long) limit.mebibytes() << 20 || seen.size() > limit.files()) {
+                    throw new LimitException("the control plane's files are larger than " + limit.mebibytes()
+                            + " MiB, of which " + name + " has "
                             + ByteSize.of(found.get().size())
                             + "; move what is no configuration out of their directories");
                 }
@@ -111,8 +137,7 @@ public record FileArchive(SortedMap<String, Entry> entries, Map<String, Integer>
                         .toList());
         Map<String, Integer> directories = new HashMap<>();
         for (String name : entries.keySet()) {
-            // A backup fails on a name that a restore would refuse.
-            for (String parent : parents(normalize(name))) {
+            for (String parent : parents(name)) {
                 directories.put(parent, modeOf(root.resolve(parent)) & 01777);
             }
         }
@@ -295,28 +320,90 @@ public record FileArchive(SortedMap<String, Entry> entries, Map<String, Integer>
         return new FileArchive(kept, modes);
     }
 
+    /** Returns the entries of both. Those of this archive win. */
+    FileArchive and(FileArchive other) {
+        SortedMap<String, Entry> both = new TreeMap<>(entries);
+        other.entries.forEach((name, entry) -> {
+            if (!isBelowEntry(entries, name)
+                    && entries.subMap(name + "/", name + "0").isEmpty()) {
+                both.putIfAbsent(name, entry);
+            }
+        });
+        Map<String, Integer> modes = new HashMap<>(other.directories);
+        modes.putAll(directories);
+        return new FileArchive(both, modes);
+    }
+
+    /** Returns a copy with a file added or replaced. */
+    public FileArchive with(String name, ByteString content, int mode) {
+        return with(name, new Entry(content, mode, ""));
+    }
+
+    /** Returns a copy with a link added or replaced. */
+    public FileArchive withLink(String name, String target) {
+        return with(name, new Entry(ByteString.EMPTY, 0777, target));
+    }
+
+    private FileArchive with(String name, Entry entry) {
+        SortedMap<String, Entry> copy = new TreeMap<>(entries);
+        copy.put(name, entry);
+        return new FileArchive(copy, directories);
+    }
+
+    /** Returns a copy in which each text file is replaced by what a function of its name and text gives. */
+    public FileArchive edited(BinaryOperator<String> edit) {
+        SortedMap<String, Entry> copy = new TreeMap<>(entries);
+        copy.replaceAll((name, entry) -> {
+            String text = entry.content().toString(StandardCharsets.ISO_8859_1);
+            return text.contains("\0")
+                    ? entry
+                    : new Entry(
+                            ByteString.copyFrom(edit.apply(name, text), StandardCharsets.ISO_8859_1),
+                            entry.mode(),
+                            entry.link());
+        });
+        return new FileArchive(copy, directories);
+    }
+
+    /** Returns the entries that another archive lacks or has otherwise. */
+    public FileArchive changedSince(FileArchive before) {
+        return renamed(
+                name -> Optional.of(name).filter(_ -> !Objects.equals(entries.get(name), before.entries.get(name))));
+    }
+
+    /** Returns the bytes of all files. */
+    long size() {
+        return entries.values().stream()
+                .mapToLong(entry -> entry.content().size())
+                .sum();
+    }
+
     /** Writes the files below a root, replacing those that exist. */
     public void unpack(NodeRoot root) throws IOException {
         for (var named : entries.entrySet()) {
             for (String parent : parents(named.getKey())) {
                 restrict(root.resolve(parent), savedMode(parent));
             }
-            Path path = root.resolve(named.getKey());
+            Path path = root.locate(named.getKey());
             Entry entry = named.getValue();
             if (entry.link().isEmpty()) {
                 DurableFiles.write(path, entry.content().toByteArray(), entry.mode());
             } else {
                 Files.createDirectories(Objects.requireNonNull(path.getParent()));
+                if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+                    // A package has created it. The kubelet ignores the new name.
+                    Files.move(path, path.resolveSibling("." + path.getFileName() + ".replaced"));
+                }
                 Files.deleteIfExists(path);
                 Files.createSymbolicLink(
-                        path, entry.link().startsWith("/") ? root.resolve(entry.link()) : Path.of(entry.link()));
+                        path, entry.link().startsWith("/") ? root.locate(entry.link()) : Path.of(entry.link()));
             }
         }
     }
 
     /** Creates a directory if needed, and closes it to those who could not read the saved one. It opens none. */
     private static void restrict(Path directory, int saved) throws IOException {
-        int mode = modeOf(Files.createDirectories(directory));
+        int mode = modeOf(Files.isDirectory(directory) ? directory : Files.createDirectories(directory));
         if ((mode & ~saved & 055) != 0) {
             new PosixDisk().setMode(directory, mode & (saved | 07700));
         }
@@ -333,10 +420,13 @@ public record FileArchive(SortedMap<String, Entry> entries, Map<String, Integer>
 
     /** Returns when the first certificate of a PEM file expires, or empty if it has none. */
     public static Optional<Instant> expiry(ByteString pem) {
+        return certificate(pem.toByteArray())
+                .map(certificate -> certificate.getNotAfter().toInstant());
+    }
+
+    static Optional<X509Certificate> certificate(byte[] pem) {
         try {
-            return PemCertificates.parse(pem.toByteArray()).stream()
-                    .findFirst()
-                    .map(certificate -> certificate.getNotAfter().toInstant());
+            return PemCertificates.parse(pem).stream().findFirst();
         } catch (CertificateException _) {
             return Optional.empty();
         }

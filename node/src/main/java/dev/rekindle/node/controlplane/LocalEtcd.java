@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param pod empty for the unit
  */
 public record LocalEtcd(NodeRoot root, EtcdFlags flags, Map<String, String> variables, Optional<StaticPod> pod) {
-    static final String ENVIRONMENT_FILE = "/etc/etcd.env";
+    public static final String ENVIRONMENT_FILE = "/etc/etcd.env";
 
     /** Returns empty if the node has neither. */
     public static Optional<LocalEtcd> find(NodeRoot root) throws IOException {
@@ -74,6 +74,28 @@ public record LocalEtcd(NodeRoot root, EtcdFlags flags, Map<String, String> vari
     /** Returns the node's path for a flag, following the pod's volumes. */
     public Optional<String> path(String flag) {
         return pod.isPresent() ? pod.get().file(flag) : flags.get(flag);
+    }
+
+    /** Returns its data directories and its certificates. A certificate counts with its directory if that is etcd's alone. */
+    public List<String> ownPaths() {
+        return Stream.concat(
+                        Stream.of("data-dir", "wal-dir").flatMap(flag -> path(flag).stream()),
+                        certificates().stream().map(file -> file.replaceFirst("^(.*?/etcd)/.*", "$1")))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the certificates and keys that its flags name. */
+    List<String> certificates() {
+        return Stream.of(
+                        "trusted-ca-file",
+                        "cert-file",
+                        "key-file",
+                        "peer-trusted-ca-file",
+                        "peer-cert-file",
+                        "peer-key-file")
+                .flatMap(flag -> path(flag).stream())
+                .toList();
     }
 
     public Optional<EtcdMinor> version() {

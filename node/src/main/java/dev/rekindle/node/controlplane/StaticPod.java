@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rekindle.snapshot.EtcdFlags;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +27,13 @@ public record StaticPod(String file, JsonNode pod) {
     /** The pods that use etcd, or cache what they read from it. */
     public static final List<String> CLIENTS = List.of(API_SERVER, "kube-controller-manager", "kube-scheduler");
 
+    /** Those that hold a lease. */
+    public static final List<String> CONTROLLERS = CLIENTS.subList(1, CLIENTS.size());
+
+    /** The pods that a restore stops, in that order. */
+    public static final List<String> CONTROL_PLANE =
+            Stream.concat(CLIENTS.stream(), Stream.of(ETCD)).toList();
+
     public static String runningFile(String name) {
         return DIRECTORY + name + ".yaml";
     }
@@ -42,6 +50,22 @@ public record StaticPod(String file, JsonNode pod) {
             }
         }
         return Optional.empty();
+    }
+
+    /** Reads all manifests. Like the kubelet, it skips what is no YAML. */
+    static List<StaticPod> all(NodeRoot root) throws IOException {
+        List<StaticPod> pods = new ArrayList<>();
+        for (String file : root.filesIn(DIRECTORY)) {
+            try {
+                if (!file.startsWith(DIRECTORY + ".")
+                        || CONTROL_PLANE.stream().map(StaticPod::stoppedFile).anyMatch(file::equals)) {
+                    pods.add(new StaticPod(file, root.yaml(file)));
+                }
+            } catch (IOException _) {
+                // It runs no pod.
+            }
+        }
+        return pods;
     }
 
     private JsonNode container() {

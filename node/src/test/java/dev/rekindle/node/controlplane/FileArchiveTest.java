@@ -34,7 +34,8 @@ class FileArchiveTest {
         Files.createSymbolicLink(node.resolve("/etc/kubernetes/loop"), Path.of("loop"));
         List<String> paths = List.of("/etc/kubernetes", "/etc/kubernetes/pki/ca.key", "/missing");
 
-        byte[] bytes = FileArchive.read(node, paths, _ -> false).toBytes();
+        byte[] bytes =
+                FileArchive.read(node, paths, _ -> false, FileArchive.Limit.ALL).toBytes();
         var other = new NodeRoot(directory.resolve("other"));
         FileArchive.parse(bytes).unpack(other);
 
@@ -45,7 +46,9 @@ class FileArchiveTest {
         assertThat(Files.getPosixFilePermissions(other.resolve("/etc/kubernetes/ssl/ca.key")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         Files.setLastModifiedTime(node.resolve("/etc/kubernetes/ssl/ca.key"), FileTime.fromMillis(1));
-        assertThat(FileArchive.read(node, paths, _ -> false).toBytes()).isEqualTo(bytes);
+        assertThat(FileArchive.read(node, paths, _ -> false, FileArchive.Limit.ALL)
+                        .toBytes())
+                .isEqualTo(bytes);
     }
 
     @Test
@@ -59,7 +62,8 @@ class FileArchiveTest {
         var other = new NodeRoot(directory.resolve("other"));
         setMode(Files.createDirectories(other.resolve("/existing")), 0755);
 
-        byte[] saved = FileArchive.read(node, List.of("/srv/closed/pki/ca.key", "/srv/existing"), _ -> false)
+        byte[] saved = FileArchive.read(
+                        node, List.of("/srv/closed/pki/ca.key", "/srv/existing"), _ -> false, FileArchive.Limit.ALL)
                 .toBytes();
         byte[] moved = FileArchive.parse(saved)
                 .renamed(name -> Optional.of(name.substring("/srv".length())))
@@ -149,7 +153,7 @@ class FileArchiveTest {
         var node = new NodeRoot(directory);
         DurableFiles.write(node.resolve("/etc/kubernetes/old.db"), new byte[17 << 20], 0600);
 
-        assertThatThrownBy(() -> FileArchive.read(node, List.of("/etc/kubernetes"), _ -> false))
+        assertThatThrownBy(() -> FileArchive.read(node, List.of("/etc/kubernetes"), _ -> false, FileArchive.Limit.ALL))
                 .hasMessageContainingAll("16 MiB", "/etc/kubernetes/old.db");
     }
 

@@ -106,6 +106,8 @@ final class SimulatedStore {
                                 node,
                                 Optional.empty(),
                                 Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
                                 Optional.empty())));
         byte[] json = ManifestJson.write(manifest);
         signing.signer()

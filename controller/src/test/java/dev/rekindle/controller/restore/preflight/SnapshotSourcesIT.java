@@ -206,7 +206,14 @@ class SnapshotSourcesIT {
     @Test
     void refusesBackupsOfTheControlPlane() {
         var plane = new ControlPlane(
-                "kubeadm", Optional.empty(), "m1", Optional.empty(), Optional.empty(), Optional.empty());
+                "kubeadm",
+                Optional.empty(),
+                "m1",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
         StoredObjectReport moved = fixture.storeSnapshot(
                 "etcd", "moved", SNAPSHOT, manifest -> manifest.withControlPlane(Optional.of(plane)));
 
