@@ -79,7 +79,8 @@ record SavedNode(String name, Optional<String> address, FileArchive files, NodeR
     }
 
     boolean has(String pod) {
-        return Stream.of(StaticPod.runningFile(pod), StaticPod.stoppedFile(pod)).anyMatch(file -> files.entries().containsKey(file));
+        return Stream.of(StaticPod.runningFile(pod), StaticPod.stoppedFile(pod))
+                .anyMatch(file -> files.entries().containsKey(file));
     }
 
     /** Returns its etcd member, unless etcd runs on other hosts. */

@@ -73,6 +73,17 @@ final class KubeadmCluster implements AutoCloseable {
 
     /** Starts the nodes and gives the cluster some objects. */
     void up(int nodes) throws IOException {
+        prepare(nodes);
+        fill("m1");
+        run("m1", """
+                cp /etc/kubernetes/pki/etcd/ca.crt $OUTSIDE/etcd-ca.crt
+                openssl req -x509 -CA $OUTSIDE/etcd-ca.crt -CAkey /etc/kubernetes/pki/etcd/ca.key -subj /CN=test \\
+                  -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -keyout $OUTSIDE/client.key -out $OUTSIDE/client.crt
+                """);
+    }
+
+    /** Starts the bucket, and a cluster of this many nodes. With 0, there are only machines. */
+    void prepare(int nodes) throws IOException {
         hack("install", "--prefix", outside.directory("program").toString());
         hack("cluster", "up", "--driver", "kubeadm", "--nodes", Integer.toString(nodes));
         RunningS3Server server = Minio.startOn(NETWORK + 1);
@@ -82,7 +93,11 @@ final class KubeadmCluster implements AutoCloseable {
                 export PATH=%s/program/bin:$PATH OUTSIDE=%1$s AWS_ENDPOINT_URL=%s AWS_REGION=%s AWS_ACCESS_KEY_ID=%s AWS_SECRET_ACCESS_KEY=%s
                 """.formatted(
                         outside.path(), server.endpoint(), server.region(), server.accessKey(), server.secretKey()));
-        run("m1", """
+    }
+
+    /** Gives the cluster some objects. */
+    void fill(String machine) {
+        run(machine, """
                 until kubectl get serviceaccount default; do sleep 1; done
                 kubectl create secret generic canary --from-literal=word=%s
                 for i in $(seq 50); do
@@ -91,11 +106,8 @@ final class KubeadmCluster implements AutoCloseable {
                 kubectl create clusterrolebinding reader --clusterrole=cluster-admin --serviceaccount=default:default
                 kubectl create token default --duration=2h >$OUTSIDE/token
                 cp /etc/kubernetes/admin.conf /etc/kubernetes/pki/ca.crt $OUTSIDE/
-                cp /etc/kubernetes/pki/etcd/ca.crt $OUTSIDE/etcd-ca.crt
-                openssl req -x509 -CA $OUTSIDE/etcd-ca.crt -CAkey /etc/kubernetes/pki/etcd/ca.key -subj /CN=test \\
-                  -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -keyout $OUTSIDE/client.key -out $OUTSIDE/client.crt
                 """.formatted(CANARY));
-        original = objects("m1");
+        original = objects(machine);
     }
 
     /** Loads the operator's images, and gives the plugin the manifests that a release has. */
@@ -104,6 +116,17 @@ final class KubeadmCluster implements AutoCloseable {
         List.of("cli", "controller")
                 .forEach(image -> hack("cluster", "load", REPOSITORY + "/target/images/" + image + ".tar"));
         hack("release.d/manifests", outside.path() + "/program/lib/rekindle/share/manifests");
+    }
+
+    /** Writes the packages for this processor to {@code $OUTSIDE/packages}. */
+    void buildPackages() {
+        String directory = outside.path() + "/packages";
+        hack("release.d/manifests", directory);
+        script("release.d/packages", directory)
+                .environment(
+                        "REKINDLE_ARCHITECTURES", System.getProperty("os.arch").replace("aarch64", "arm64"))
+                .run()
+                .orFail();
     }
 
     /** Creates the destination {@code offsite} for the bucket, with one command. */
@@ -132,7 +155,11 @@ final class KubeadmCluster implements AutoCloseable {
     /** Creates the keys by the page, and backs these nodes up to the bucket. */
     void backUpToBucket(String... machines) {
         String heading = "Keep backups off the node";
-        Command.of(Path.of("bash"), "-ec", ". " + outside.path() + "/environment; cd $OUTSIDE\n" + page(heading, 0))
+        Command.of(
+                        Path.of("bash"),
+                        "-ec",
+                        ". " + outside.path() + "/environment; cd $OUTSIDE\n[ ! -e prod.recovery ] || exit 0\n"
+                                + page(heading, 0))
                 .run()
                 .orFail();
         for (String machine : machines) {
@@ -167,11 +194,10 @@ final class KubeadmCluster implements AutoCloseable {
     }
 
     private Set<String> objects(String machine) {
-        List<String> objects =
-                run(machine, """
-                kubectl --server https://%s:6443 get secrets,configmaps,serviceaccounts,services,clusterroles,clusterrolebindings \\
+        List<String> objects = run(machine, """
+                kubectl --server "https://$(hostname -I | cut -d' ' -f1):6443" get secrets,configmaps,serviceaccounts,services,clusterroles,clusterrolebindings \\
                   -o 'jsonpath={range .items[*]}{.kind}/{.metadata.name} {.metadata.uid} {.data}{"\\n"}{end}'
-                """.formatted(address(machine))).out().lines().toList();
+                """).out().lines().toList();
         assertThat(objects).hasSizeGreaterThan(200);
         return Set.copyOf(objects);
     }
