@@ -11,6 +11,7 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.repository.BackupKeys;
 import dev.rekindle.repository.catalogue.Catalogue;
 import dev.rekindle.repository.catalogue.CatalogueEntry;
 import dev.rekindle.repository.catalogue.CatalogueReader;
@@ -149,11 +150,12 @@ final class BackupSource implements AutoCloseable {
         }
     }
 
-    /** Also selects a file of another tool, such as talosctl's. */
+    /** Also selects a file of another tool, such as talosctl's. One that is named like a backup has lost its manifest. */
     SelectedSnapshot selectAny(String command) throws IOException, CommandFailedException, RestoreException {
         return !source.place().isDirectory()
                         && source.entry()
-                                .filter(entry -> entry.manifest().isEmpty())
+                                .filter(entry -> entry.manifest().isEmpty()
+                                        && BackupKeys.stamp(entry.key()).isEmpty())
                                 .isPresent()
                 ? source.select(selector, Set.of(), new IncrementFlags().choice(), true)
                 : select(command);
