@@ -197,8 +197,9 @@ class ControlPlaneDrillIT {
 
     private void container(String name, String uid, Path program) throws IOException {
         Path bundle = host.path("/run/containerd/io.containerd.runtime.v2.task/k8s.io/" + uid);
-        Files.createSymbolicLink(
-                Files.createDirectories(bundle.resolve("rootfs/usr/local/bin")).resolve(name), program);
+        Files.copy(
+                program,
+                Files.createDirectories(bundle.resolve("rootfs/usr/local/bin")).resolve(name));
         Files.writeString(bundle.resolve("config.json"), """
     {"annotations": {"io.kubernetes.cri.container-name": "%s", "io.kubernetes.cri.sandbox-namespace": "kube-system", "io.kubernetes.cri.sandbox-uid": "%s"}}
     """.formatted(name, uid));

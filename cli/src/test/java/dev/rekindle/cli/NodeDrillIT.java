@@ -33,7 +33,7 @@ class NodeDrillIT {
         backups = host.path("/var/lib/rekindle");
         Path program = Files.createDirectories(host.path("/usr/local/bin")).resolve("etcd");
         if (Files.notExists(program)) {
-            Files.createSymbolicLink(program, etcd);
+            Files.copy(etcd, program);
         }
         host.put("/keys/a", "x");
         host.put("/keys/b", "x");

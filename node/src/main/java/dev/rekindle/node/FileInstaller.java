@@ -84,7 +84,7 @@ record FileInstaller(Session session) {
         StaticPod.CONTROL_PLANE.forEach(name -> stopped.put(StaticPod.runningFile(name), StaticPod.stoppedFile(name)));
         FileArchive files = saved.renamed(name -> Optional.of(stopped.getOrDefault(name, name)));
         String last = Stream.of(StaticPod.stoppedFile(StaticPod.ETCD), LocalEtcd.ENVIRONMENT_FILE)
-                .filter(files.entries()::containsKey)
+                .filter(name -> files.entries().containsKey(name))
                 .findFirst()
                 .orElse(StaticPod.stoppedFile(StaticPod.API_SERVER));
         session.user().note("writing " + files.entries().size() + " files");

@@ -24,6 +24,7 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -175,8 +176,7 @@ record NodeCertificates(Session session, NodeRoot staged, Move move) {
         try {
             Collection<List<?>> names =
                     certificate.isPresent() ? certificate.get().getSubjectAlternativeNames() : null;
-            return Stream.ofNullable(names)
-                    .flatMap(Collection::stream)
+            return Objects.requireNonNullElse(names, List.<List<?>>of()).stream()
                     .filter(name ->
                             name.getFirst().equals(DNS_NAME) || name.getFirst().equals(IP_ADDRESS))
                     .map(name -> name.getLast().toString())
